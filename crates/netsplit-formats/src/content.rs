@@ -1,6 +1,6 @@
 //! Detects the format of user input from its content rather than its file name, for the page and the command line.
 
-use netsplit_map::mermaid::is_flowchart;
+use netsplit_map::mermaid::{has_unfenced_flowchart, is_flowchart};
 use netsplit_scenarios::document::json;
 use netsplit_scenarios::input::links_in_text::first_link;
 use netsplit_scenarios::lesson::own::is_lesson;
@@ -62,7 +62,7 @@ impl Content {
             Self::Map
         } else if text.starts_with('/') && json::strict(text).trim_start().starts_with('{') {
             Self::Document
-        } else if is_flowchart(text) && !is_markdown_with_link(text) {
+        } else if is_flowchart(text) && !(text.contains("```") && links_to_run(text)) {
             Self::Flowchart
         } else if is_foreign_architecture(text) && first_link(text).is_none() {
             Self::ForeignArchitecture
@@ -74,6 +74,8 @@ impl Content {
             Self::History
         } else if text.starts_with('{') {
             Self::Document
+        } else if has_unfenced_flowchart(text) && !links_to_run(text) {
+            Self::Flowchart
         } else {
             Self::Other
         }
@@ -124,9 +126,9 @@ fn is_map(text: &str) -> bool {
 }
 
 /// A text that links to a run opens that run, whatever diagrams it also has.
-fn is_markdown_with_link(text: &str) -> bool {
+fn links_to_run(text: &str) -> bool {
     let names_run = |link: String| ["scenario=", "#s=", "#src="].iter().any(|item| link.contains(item));
-    text.contains("```") && first_link(text).is_some_and(names_run)
+    first_link(text).is_some_and(names_run)
 }
 
 /// Returns whether a line is a host and its vector clock: `n1 {"n1":4}`.

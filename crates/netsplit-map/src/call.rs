@@ -1,6 +1,7 @@
 //! A call from one part to another, and what the caller does when it is slow or fails.
 
 use netsplit_sim::time::SimDuration;
+use netsplit_words::say;
 use serde::{Deserialize, Serialize};
 
 use crate::Kind;
@@ -14,7 +15,9 @@ pub struct Call {
     pub to: String,
     /// The requests for which it is made. Queues and logs only get writes, and views only reads.
     pub on: Requests,
-    /// Its weight among the calls of a gateway or of users; `None` counts as 1.
+    /// Whether other calls of a service are alternatives to it.
+    pub choice: Choice,
+    /// Its weight among the calls of which a request takes one; `None` counts as 1.
     pub share: Option<u32>,
     /// How long the caller waits for an attempt. Users wait this long unless their retry policy has a timeout.
     #[serde(serialize_with = "duration")]
@@ -62,11 +65,17 @@ impl Call {
         }
     }
 
+    /// Whether a request can succeed although this call fails.
+    pub(crate) fn is_dispensable(&self) -> bool {
+        self.optional || self.choice == Choice::AnyOf
+    }
+
     /// A call with the defaults. Stored maps omit them, so they must never change.
     pub fn new(to: &str) -> Self {
         Self {
             to: to.to_owned(),
             on: Requests::All,
+            choice: Choice::All,
             share: None,
             timeout: SimDuration::from_secs(1),
             deadline: false,
@@ -83,6 +92,31 @@ impl Call {
             fan_out: 1,
             optional: false,
             fresh_reads: false,
+        }
+    }
+}
+
+/// Which of a service's calls with the same choice a request needs.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Choice {
+    /// Each of them.
+    #[default]
+    All,
+    /// One, by their shares. No other stands in for it.
+    OneOf,
+    /// Any one. They are tried in order until one succeeds.
+    AnyOf,
+}
+
+impl Choice {
+    pub(crate) const ALL: [Self; 3] = [Self::All, Self::OneOf, Self::AnyOf];
+
+    pub(crate) fn title(self) -> &'static str {
+        match self {
+            Self::All => say!("needs all of them"),
+            Self::OneOf => say!("takes one of them"),
+            Self::AnyOf => say!("any of them will do"),
         }
     }
 }

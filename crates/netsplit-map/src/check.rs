@@ -4,7 +4,10 @@ use netsplit_sim::time::SimDuration;
 use netsplit_words::say;
 use thiserror::Error;
 
-use crate::{Budget, Call, Kind, MOST_CHANGES, MOST_CLIENTS, MOST_SERVERS, Map, Part, Requests, Routes};
+use crate::redundancy::MOST_REPLICAS;
+use crate::{
+    Budget, Call, Choice, Kind, MOST_CHANGES, MOST_CLIENTS, MOST_SERVERS, Map, Part, Requests, Routes,
+};
 
 /// The most characters in a name.
 pub(crate) const NAME: usize = 40;
@@ -56,7 +59,8 @@ impl Map {
         self.check_routes()
     }
 
-    /// What will run, but probably not as its author meant: the parts that no request reaches or leaves.
+    /// What will run, but probably not as its author meant: the parts that no request reaches or leaves, and
+    /// alternatives that have no effect.
     pub fn warnings(&self) -> Vec<Problem> {
         let warning = |part: &Part| match part.kind {
             Kind::Users | Kind::Balancer | Kind::Gateway | Kind::Limiter | Kind::Cdn
@@ -74,9 +78,22 @@ impl Map {
             _ if self.callers(&part.name).next().is_none() => {
                 Some(say!("nothing calls it; connect a part to it"))
             }
+            Kind::Service | Kind::Worker => part.calls.iter().find_map(|call| self.idle_choice(part, call)),
             _ => None,
         };
         self.parts.iter().filter_map(|part| Some(Problem::of_part(&part.name, warning(part)?))).collect()
+    }
+
+    fn idle_choice(&self, part: &Part, call: &Call) -> Option<&'static str> {
+        let is_rival =
+            |it: &&Call| it.choice == call.choice && !self.part(&it.to).is_some_and(Part::is_cache_aside);
+        if call.share.is_some() && call.choice != Choice::OneOf {
+            Some(say!("a share counts only among alternatives; set `choice` to `one_of`"))
+        } else if call.choice != Choice::All && part.calls.iter().filter(is_rival).count() < 2 {
+            Some(say!("a call has no alternative; give the same `choice` to a second call, not to a cache"))
+        } else {
+            None
+        }
     }
 
     /// The positions of the logs that feed a view.
@@ -170,12 +187,13 @@ impl Part {
         self.kind != Kind::Users
             && self.name == other.name
             && frame(self) == frame(other)
+            && (self.managed, self.discovery) == (other.managed, other.discovery)
             && keeps_keys
             && self
                 .calls
                 .iter()
-                .map(|call| (&call.to, call.share))
-                .eq(other.calls.iter().map(|call| (&call.to, call.share)))
+                .map(|call| (&call.to, call.share, call.choice))
+                .eq(other.calls.iter().map(|call| (&call.to, call.share, call.choice)))
     }
 }
 
@@ -212,7 +230,7 @@ pub(crate) fn part_counts(part: &Part) -> Vec<Count> {
         ("instances", Some(part.instances.into()), 1, servers),
         ("running", part.running.map(u32::from), 1, part.instances.into()),
         ("shards", Some(part.shards.into()), 1, servers),
-        ("replicas", Some(part.replicas.into()), 1, 9),
+        ("replicas", Some(part.replicas.into()), 1, MOST_REPLICAS.into()),
         ("workers", Some(part.workers), 1, 10_000),
         ("queue", Some(part.queue), 0, 10_000),
         ("slow.one_in", part.slow.map(|slow| slow.one_in), 1, 1_000_000),

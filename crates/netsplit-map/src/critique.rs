@@ -2,7 +2,7 @@
 
 use netsplit_words::say;
 
-use crate::{Call, Field, Input, Kind, Map, Part};
+use crate::{Call, Choice, Field, Input, Kind, Map, Part};
 
 /// The settings that the figures of a review depend on most.
 const DECISIVE: [&str; 10] = [
@@ -17,6 +17,9 @@ const DECISIVE: [&str; 10] = [
     "visibility",
     "timeout",
 ];
+
+/// The entry of `assumed` by which an import says that it did not know which of a part's calls a request needs.
+pub(crate) const OPEN_CALLS: &str = "calls";
 
 /// Why requests fail while one server of a part is down, although it seems dispensable.
 pub struct Weakness {
@@ -67,9 +70,10 @@ impl Map {
         let (caller, name) = (&from.name, &to.name);
         let has_spare = to.instances > 1 || to.read_replicas && to.replicas > 1;
         let avoids_the_dead = call.eject && has_spare && !to.is_cache_aside()
+            || to.is_discovered() && !from.kind.balances()
             || from.kind.is_broker()
             || from.kind.balances() && from.health_check.is_some();
-        let goes_on = to.is_cache_aside() || call.optional || has_spare && call.retries > 0;
+        let goes_on = to.is_cache_aside() || call.is_dispensable() || has_spare && call.retries > 0;
         let mut above = self.parts.iter().filter(|part| !part.kind.is_broker()).flat_map(|part| &part.calls);
         if avoids_the_dead {
             None
@@ -78,10 +82,42 @@ impl Map {
             Some(Weakness { cause, hint: Some(say!("Shorten that timeout.")) })
         } else {
             let cause = say!("{caller} keeps calling a dead instance of {name}.", caller, name);
-            let hint = (!to.kind.balances() || from.kind.is_service())
-                .then(|| say!("Put a load balancer in between, or let a service avoid dead instances."));
+            let hint = Some(match to.kind {
+                _ if from.kind.balances() => say!("Turn on health checks."),
+                Kind::Database => say!("Let a service avoid dead instances."),
+                _ => say!("Turn on its service discovery."),
+            });
             (has_spare && !goes_on).then_some(Weakness { cause, hint })
         }
+    }
+
+    /// What the findings of a review rest on that no run can confirm, a sentence each.
+    pub fn caveats(&self, single_points: &[String]) -> Vec<String> {
+        let list = |entry: &dyn Fn(&Part) -> Option<String>| {
+            let all = Vec::from_iter(self.parts.iter().filter_map(entry));
+            (!all.is_empty()).then(|| all.join(", "))
+        };
+        let sizes = list(&|part| {
+            let matters = part.copies() > 1 || single_points.contains(&part.name);
+            (matters && part.is_size_assumed()).then(|| format!("{} ({})", part.name, part.servers()))
+        });
+        let calls = list(&|part| {
+            let is_open = part.assumed.iter().any(|it| it == OPEN_CALLS);
+            is_open.then(|| format!("{} ({})", part.name, reading_of_calls(part)))
+        });
+        let managed = list(&|part| part.managed.then(|| part.name.clone()));
+        let all = [
+            sizes.map(|names| {
+                say!("This rests on numbers of machines that the flowchart does not give: {names}.", names)
+            }),
+            calls.map(|names| {
+                say!("This rests on a guess at what the arrows of these boxes mean: {names}.", names)
+            }),
+            managed.map(|names| {
+                say!("Managed parts are trusted to survive the loss of a server or a disk: {names}.", names)
+            }),
+        ];
+        all.into_iter().flatten().collect()
     }
 
     /// By part, the decisive settings that have their defaults, and those that an import has chosen: `workers 16`.
@@ -91,21 +127,33 @@ impl Map {
     }
 }
 
+fn reading_of_calls(part: &Part) -> &'static str {
+    match part.calls.iter().find(|call| call.choice != Choice::All) {
+        Some(call) => call.choice.title(),
+        None if part.calls.iter().any(|call| call.optional) => say!("some may fail"),
+        None => part.kind.choice().title(),
+    }
+}
+
 fn assumptions(part: &Part) -> Vec<String> {
     let calls = part.calls.iter().map(|call| Call::new(&call.to)).collect();
     let defaults = Part { calls, ..Part::new(&part.name, part.kind) }.all_fields();
     let matters = |field: &Field| match field.path().as_str() {
         "failover" => part.replicas > 1 && !part.is_cluster(),
+        "instances" | "replicas" => !part.managed,
         "workers" | "time" => !part.is_cluster(),
         path => DECISIVE.contains(&path),
     };
     let is_assumed =
         |field: &Field| part.assumed.contains(&field.name()) || matters(field) && defaults.contains(field);
     let mut all =
-        Vec::from_iter(part.all_fields().into_iter().filter(is_assumed).map(|field| match field.input() {
-            Input::Text(value) => format!("{} {value}", field.name()),
-            Input::Switch(_) | Input::Choice(..) => field.name(),
-        }));
+        Vec::from_iter(part.all_fields().into_iter().filter(is_assumed).filter_map(
+            |field| match field.input() {
+                Input::Text(value) => Some(format!("{} {value}", field.name())),
+                Input::Switch(false) => None,
+                Input::Switch(true) | Input::Choice(..) => Some(field.name()),
+            },
+        ));
     if part.kind == Kind::Gateway
         && part.calls.len() > 1
         && part.calls.iter().all(|call| call.share.is_none())

@@ -3,6 +3,8 @@
 use netsplit_words::{told, word};
 use serde::{Deserialize, Serialize};
 
+use crate::Choice;
+
 /// What a part is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -94,15 +96,26 @@ impl Kind {
 
     /// Whether a request follows only one of its calls.
     pub const fn chooses_one(self) -> bool {
-        self.balances() || matches!(self, Self::Users | Self::Queue)
+        !matches!(self.choice(), Choice::All)
+    }
+
+    /// Which of its calls a request needs, unless their settings say otherwise.
+    pub(crate) const fn choice(self) -> Choice {
+        match self {
+            Self::Balancer | Self::Queue => Choice::AnyOf,
+            Self::Gateway | Self::Users => Choice::OneOf,
+            _ => Choice::All,
+        }
     }
 
     /// The settings of a part of this kind, besides `name`, `kind`, `at`, `assumed` and `calls`.
     pub const fn settings(self) -> &'static [&'static str] {
         match self {
             Self::Users => &[],
-            Self::Balancer | Self::Gateway => &["instances", "strategy", "health_check", "stale"],
-            Self::Limiter => &["rate", "burst", "concurrency"],
+            Self::Balancer | Self::Gateway => {
+                &["instances", "strategy", "health_check", "stale", "discovery", "managed"]
+            }
+            Self::Limiter => &["rate", "burst", "concurrency", "managed"],
             Self::Service | Self::Worker => &[
                 "instances",
                 "running",
@@ -115,6 +128,8 @@ impl Kind {
                 "order",
                 "autoscale",
                 "charges",
+                "discovery",
+                "managed",
             ],
             Self::Cache | Self::Cdn => &[
                 "instances",
@@ -127,6 +142,8 @@ impl Kind {
                 "size",
                 "ttl",
                 "coalesce",
+                "discovery",
+                "managed",
             ],
             Self::Database => &[
                 "shards",
@@ -144,10 +161,12 @@ impl Kind {
                 "read_replicas",
                 "rebuild",
                 "client_moves_on",
+                "discovery",
+                "managed",
             ],
-            Self::Queue | Self::Topic => &["size", "visibility", "deliveries"],
-            Self::Log => &[],
-            Self::View => &["time", "snapshot"],
+            Self::Queue | Self::Topic => &["replicas", "size", "visibility", "deliveries", "managed"],
+            Self::Log => &["managed"],
+            Self::View => &["time", "snapshot", "managed"],
         }
     }
 
@@ -188,6 +207,8 @@ impl Kind {
                 "eject",
                 "fan_out",
                 "optional",
+                "choice",
+                "share",
             ],
             Self::Gateway => ROUTING,
             Self::Balancer | Self::Limiter | Self::Cache | Self::Cdn => ROUTING.split_at(1).1,

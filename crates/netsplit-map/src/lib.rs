@@ -10,7 +10,7 @@
 //! | the JSON form | `json.rs` |
 //! | why a map cannot run | `check.rs`, `attempts.rs` |
 //! | why redundancy does not help, and which numbers nobody gave | `critique.rs` |
-//! | settings that may remove a single point of failure | `remedy.rs` |
+//! | copies of a part, and settings that may remove a single point of failure | `redundancy.rs`, `remedy.rs` |
 //! | edits, and the settings of well-known libraries | `edit.rs`, `presets.rs` |
 //! | labels of settings, forms and the JSON Schema | `settings.rs` |
 //! | to and from Mermaid flowcharts | `mermaid/` |
@@ -28,13 +28,14 @@ mod map;
 pub mod mermaid;
 mod part;
 mod presets;
+mod redundancy;
 mod remedy;
 mod routes;
 mod settings;
 mod summary;
 mod trail;
 
-pub use call::{Breaker, Budget, Call, Jitter, Requests};
+pub use call::{Breaker, Budget, Call, Choice, Jitter, Requests};
 pub use check::Problem;
 pub use critique::Weakness;
 pub use kind::Kind;

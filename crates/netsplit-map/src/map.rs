@@ -70,6 +70,23 @@ impl Map {
         reached
     }
 
+    /// The positions of the parts that some requests of users wait for and cannot do without.
+    pub fn needed_parts(&self) -> BTreeSet<usize> {
+        let mut next = Vec::from_iter((0..self.parts.len()).filter(|at| self.parts[*at].kind == Kind::Users));
+        let mut needed = BTreeSet::new();
+        while let Some(at) = next.pop() {
+            let calls = self
+                .calls(at)
+                .filter(|(call, to)| !call.is_dispensable() && !self.parts[*to].is_cache_aside());
+            next.extend(
+                calls
+                    .map(|(_, to)| to)
+                    .filter(|to| needed.insert(*to) && !self.parts[*to].kind.is_asynchronous()),
+            );
+        }
+        needed
+    }
+
     /// The number of the first server of the part at `position`.
     pub(crate) fn first_server(&self, position: usize) -> u16 {
         count(&self.parts[..position]).1

@@ -22,6 +22,10 @@ pub struct Part {
     #[serde(skip)]
     pub calls: Vec<Call>,
 
+    /// Whether a provider keeps it running when a server fails. This affects a review, but not the run.
+    pub managed: bool,
+    /// Whether its callers check which of its instances are alive, and move to those.
+    pub discovery: bool,
     /// The number of its servers.
     pub instances: u16,
     /// How many of them callers use; `None` for all. With `autoscale`, the number at the start and the minimum.
@@ -72,7 +76,7 @@ pub struct Part {
 
     /// The number of a database's shards.
     pub shards: u16,
-    /// The servers of each shard.
+    /// The servers of each shard, or of a queue or topic.
     pub replicas: u16,
     /// How keys are assigned to shards, or to the instances of a cache.
     pub sharding: Sharding,
@@ -118,6 +122,8 @@ impl Part {
             at: None,
             assumed: Vec::new(),
             calls: Vec::new(),
+            managed: false,
+            discovery: false,
             instances: 1,
             running: None,
             workers,
@@ -174,7 +180,7 @@ impl Part {
     pub const fn servers(&self) -> u16 {
         match self.kind {
             Kind::Users => 0,
-            Kind::Database => self.shards.saturating_mul(self.replicas),
+            Kind::Database | Kind::Queue | Kind::Topic => self.shards.saturating_mul(self.replicas),
             _ => self.instances,
         }
     }

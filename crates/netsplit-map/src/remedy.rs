@@ -2,7 +2,7 @@
 
 use netsplit_sim::time::SimDuration;
 
-use crate::{Kind, Map, Part, Replication};
+use crate::{Kind, Map, Part};
 
 /// A call that the request can do without may take one part in this many of the time that its caller has.
 const PARTS_OF_TIMEOUT: u64 = 10;
@@ -18,11 +18,22 @@ impl Map {
             let patience = outer.map(|call| SimDuration(call.timeout.0 / PARTS_OF_TIMEOUT)).min();
             avoid_dead_instances(&mut map.parts[caller], part, patience);
         }
+        self.let_callers_move(&mut map.parts[position]);
         // It may have enough instances once its callers avoid the dead one.
-        if part.running.unwrap_or(part.instances) == 1 || map == *self {
+        let is_alone = part.running.unwrap_or(part.instances) == 1;
+        if is_alone && self.needed_parts().contains(&position) || map == *self {
             add_spare(&mut map.parts[position]);
+            self.let_callers_move(&mut map.parts[position]);
         }
         map
+    }
+
+    /// Balancers and brokers find a live instance by themselves, unless it owns keys.
+    fn let_callers_move(&self, part: &mut Part) {
+        let is_blind = |at: usize| !self.parts[at].kind.balances() && !self.parts[at].kind.is_broker();
+        if part.kind.settings().contains(&"sharding") || self.callers(&part.name).any(is_blind) {
+            part.enable_failover();
+        }
     }
 
     /// How the same parts differ in `other`: `api: instances 2`.
@@ -34,9 +45,8 @@ impl Map {
 }
 
 fn add_spare(part: &mut Part) {
-    if part.is_cluster() {
+    if part.is_cluster() || part.kind.is_broker() {
         part.replicas = part.replicas.max(3);
-        part.client_moves_on |= part.replication == Replication::Raft;
     } else if part.kind == Kind::Database {
         part.replicas = part.replicas.max(2);
         part.failover = part.failover.or(Part::new("", part.kind).failover);
@@ -50,10 +60,9 @@ fn avoid_dead_instances(caller: &mut Part, part: &Part, patience: Option<SimDura
     if caller.kind.balances() {
         caller.health_check = caller.health_check.or(Part::new("", caller.kind).health_check);
     }
-    let has_choice = part.read_replicas || part.kind.is_service() || part.kind.balances();
     for call in caller.calls.iter_mut().filter(|call| call.to == part.name) {
-        call.eject |= has_choice && caller.kind.is_service();
-        if let Some(patience) = patience.filter(|_| call.optional || part.is_cache_aside()) {
+        call.eject |= part.read_replicas && caller.kind.is_service();
+        if let Some(patience) = patience.filter(|_| call.is_dispensable() || part.is_cache_aside()) {
             call.timeout = call.timeout.min(patience);
         }
     }

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::{Kind, Map};
+use crate::{Kind, Map, Part};
 
 /// All the traffic of a part.
 const WHOLE: u64 = 1 << 40;
@@ -34,11 +34,8 @@ impl Routes {
             Vec::from_iter((0..map.parts.len()).map(|at| traffic(map, at, is_read, &mut known).clone()))
         });
         let mut ends = Vec::new();
-        if map
-            .parts
-            .iter()
-            .any(|part| part.kind == Kind::Gateway || part.calls.iter().any(|call| call.share.is_some()))
-        {
+        let has_shares = |part: &Part| part.calls.iter().any(|call| call.share.is_some());
+        if map.parts.iter().any(|it| it.kind == Kind::Gateway || it.kind == Kind::Users && has_shares(it)) {
             let of_users = traffic
                 .iter()
                 .flat_map(|all| all.iter().zip(&map.parts))
@@ -60,6 +57,13 @@ impl Routes {
         let calls = || self.traffic.iter().flat_map(|all| &all[position].calls);
         let routes = self.ends.iter().filter(|end| calls().any(|call| call.contains_key(end))).count();
         10.0 * routes.max(2) as f64
+    }
+
+    /// For each call of a part, whether a request on this route may take it. A call without any gateway behind it
+    /// serves every route.
+    pub fn allowed(&self, position: usize, is_read: bool, route: Option<u8>) -> Vec<bool> {
+        let [own, all] = [route, None].map(|route| self.weights(position, is_read, route));
+        own.zip(all).map(|(own, all)| own > 0 || all == 0).collect()
     }
 
     /// For each call of a part, the traffic that takes it: that of one route, or of all.

@@ -9,6 +9,7 @@ impl Part {
     /// What it is, in the reader's language.
     pub fn caption(&self) -> &'static str {
         match self.replication {
+            _ if self.managed => say!("managed"),
             Replication::Async => self.kind.title(),
             Replication::Raft => say!("Raft cluster"),
             Replication::Quorum => say!("quorum cluster"),

@@ -19,8 +19,10 @@ async fn a_pasted_flowchart_is_corrected_reviewed_and_sized() {
         page.until("the form is shown", "!!document.querySelector('.paste textarea')").await;
         page.script(&format!("document.querySelector('.paste textarea').value = {};", json!(SHOP))).await;
         page.click("button(/^Open$/)").await;
-        says(".map-import tbody tr", "doubtful: behind a load balancer").await;
-        page.script("all('.map-choice select')[4].focus();").await;
+        says(".map-import tbody tr", "is each one machine, several, or managed?").await;
+        page.click("button(/^Confirm$/)").await;
+        says(".map-import [role=status]", "Open questions: 2.").await;
+        page.script("all('.map-choice select')[2].focus();").await;
         page.keys(&["d"]).await;
         says(".stage-svg", "Orders, database").await;
         assert_eq!(violations(&page).await, [""; 0]);

@@ -21,7 +21,7 @@ fn random_map(seed: u64) -> Value {
             "name": "db", "kind": "database", "shards": between(1, 4), "replicas": replicas, "replication": replication,
             "workers": between(1, 4), "time": format!("{}ms", between(2, 15)),
         }),
-        json!({ "name": "jobs", "kind": "queue", "visibility": "5s", "calls": ["worker"] }),
+        json!({ "name": "jobs", "kind": "queue", "replicas": 1 + seed % 3, "visibility": "5s", "calls": ["worker"] }),
         json!({ "name": "worker", "kind": "worker", "instances": between(1, 3), "workers": between(2, 8) }),
     ];
     let mut map: Value = serde_json::from_str(&document(20, &parts)).expect("it is JSON");
@@ -69,6 +69,8 @@ fn capacities_rows_and_remedies_agree_with_other_runs() {
         let rate = number(&review["bottleneck"]["rate"]);
         assert_eq!([0.8, 1.25].map(|factor| holds(&map, factor * rate)), [true, false], "{rate} for {map}");
         assert_hits_the_worst_servers(&review, &map);
+        let count = |list: &str| review[list].as_array().map(Vec::len);
+        assert_eq!(count("remedies"), count("single_points"), "{map}");
         for remedy in review["remedies"].as_array().expect("it has this list") {
             let again = netsplit(&["review", remedy["link"].as_str().expect("it has one"), "--json"]);
             let again: Value = serde_json::from_str(&again.out).expect("it is JSON");

@@ -92,7 +92,7 @@ fn rare_routes_overload_and_delayed_jobs_are_not_passed_over() {
     assert!(review("1").contains("Too few requests to judge: Checkout, Search."));
     let usual = review("20");
     assert!(usual.contains("of which 80 % are reads"), "{usual}");
-    assert!(usual.contains("its jobs are delayed") && !usual.contains("Too few"), "{usual}");
+    assert!(usual.contains("jobs are delayed") && !usual.contains("Too few"), "{usual}");
 
     let small = document(150, &[json!({ "name": "a", "kind": "service", "workers": 1 })]);
     assert!(netsplit(&["review", &file_with("small.json", &small)]).out.contains("a is overloaded"));
@@ -226,5 +226,56 @@ fn a_size_names_a_spare_that_nobody_would_use_and_starts_all_instances() {
         let review = answer("review", &map, &["--serve", "250", "--p99", "900ms"]);
         assert_eq!(review["sentences"].to_string().contains("the spare of b does not take over"), !eject);
         assert_eq!(review["size"]["settings"]["b.running"], 4);
+    }
+}
+
+#[test]
+fn ordinary_redundancy_is_no_single_point() {
+    for body in [
+        "Users --> l[Balancer x2] --> a[API x3] --> k[Kafka, 3 brokers] --> w[Worker x2]",
+        "Users --> CloudFront --> ALB --> a[API x3] --> S3 & SQS; SQS --> w[Worker x2]",
+        "Users --> a[API x2] --> Twilio; a -->|if Twilio is down| Vonage; a -->|async| Ads",
+    ] {
+        let review = answer("review", &chart(body), &["--require", "no-data-loss"]);
+        assert_eq!(
+            (&review["single_points"], &review["requirements"][0]["met"]),
+            (&json!([]), &json!(true)),
+            "{body}"
+        );
+    }
+}
+
+#[test]
+fn a_managed_part_keeps_the_row_of_its_outage_and_guesses_are_named() {
+    let review = answer("review", &chart("Users --> API --> S3"), &[]);
+    assert_eq!(row(&review, ["crash", "part", "S3"])["routes"][0]["throughout"], true);
+    let sentences = review["sentences"].to_string();
+    assert!(
+        sentences.contains("does not give: API (1).") && sentences.contains("or a disk: S3."),
+        "{sentences}"
+    );
+}
+
+#[test]
+fn a_rare_alternative_is_not_cleared() {
+    let map = chart("Users --> a[Shop x2] -->|99%| b[Cart x2]; a -->|1%| Export");
+    assert!(
+        answer("review", &map, &[])["sentences"].to_string().contains("Too few requests to judge: Export.")
+    );
+}
+
+#[test]
+fn a_part_that_few_writes_need_is_not_cleared() {
+    let map = chart("Users --> a[Shop x2] -->|90%| b[Cart x2]; a -->|10%| c[Export x2] -->|write| Ledger");
+    assert!(answer("review", &map, &[])["sentences"].to_string().contains("to judge: Ledger."));
+}
+
+#[test]
+fn survivors_that_fall_behind_slowly_are_a_single_point() {
+    for (time, singles) in [("55ms", json!(["a"])), ("30ms", json!([]))] {
+        let part = json!({ "name": "a", "kind": "service", "instances": 2, "discovery": true, "workers": 1, "time": time });
+        let mut map: Value = serde_json::from_str(&document(20, &[part])).expect("it is JSON");
+        map["map"]["parts"][0]["calls"] = json!([{ "to": "a", "timeout": "3s" }]);
+        assert_eq!(answer("review", &map.to_string(), &[])["single_points"], singles);
     }
 }

@@ -31,12 +31,13 @@ impl Review {
         let results = runner(say!("Trying remedies…"), self.batch(tasks.collect())).await;
         let (mut points, mut remedies) = (results.points.iter(), Vec::new());
         for (review, cases) in trials {
-            let impacts = Vec::from_iter(
+            let mut impacts = Vec::from_iter(
                 cases
                     .iter()
                     .zip(&mut points)
                     .map(|(case, point)| review.impact(case, point, &survey.healthy)),
             );
+            review.prolong(&mut impacts, survey, runner).await;
             if impacts.iter().all(|impact| impact.problem.is_none() && !impact.is_single_point()) {
                 let changes = self.map.differences(&review.map);
                 remedies.push(Remedy { name: cases[0].name.clone(), changes, record: review.base });

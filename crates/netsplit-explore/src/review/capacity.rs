@@ -20,8 +20,8 @@ const MARGIN: f64 = 1.13;
 const SLOWEST: f64 = 0.01;
 const FASTEST: f64 = 20_000.0;
 /// The requests at the bottleneck that tell a growing queue from chance, and the most that users send for that.
-const REQUESTS: f64 = 4_000.0;
-const MOST_REQUESTS: f64 = 30_000.0;
+const REQUESTS: f64 = 2_500.0;
+const MOST_REQUESTS: f64 = 20_000.0;
 /// A server is saturated if it is this busy, or if it has not kept up with this share and number of its requests.
 const BUSY_PPM: u32 = 985_000;
 const BEHIND: (f64, u64) = (0.04, 20);
@@ -40,7 +40,7 @@ pub struct Capacity {
     /// The lowest that a run has not carried.
     pub too_much: Option<f64>,
     /// False if requests fail while the bottleneck still has room.
-    pub is_saturated: bool,
+    pub is_at_bottleneck: bool,
 }
 
 impl Capacity {
@@ -71,7 +71,7 @@ impl Review {
         let Some(bottleneck) = self.bottleneck(&survey.roomy.usage) else { return Ok(None) };
         let estimate = self.rate() / bottleneck.utilization;
         let mut found =
-            Capacity { bottleneck, rate: estimate, carried: None, too_much: None, is_saturated: true };
+            Capacity { bottleneck, rate: estimate, carried: None, too_much: None, is_at_bottleneck: true };
         let first = [estimate / MARGIN, estimate * MARGIN].map(|rate| rate.clamp(SLOWEST, FASTEST));
         let mut rates = first.to_vec();
         rates.dedup();
@@ -86,7 +86,7 @@ impl Review {
         if found.carried != Some(first[0]) {
             let roomy = self.runs_at(&[low], &with_room(&self.map), survey, runner).await?;
             found.bottleneck = self.bottleneck(&roomy[0].usage).unwrap_or(found.bottleneck);
-            found.is_saturated = found.bottleneck.utilization * MARGIN.powi(3) > 1.0;
+            found.is_at_bottleneck = found.bottleneck.utilization * MARGIN.powi(3) > 1.0;
         }
         Ok(Some(found))
     }
@@ -138,7 +138,7 @@ impl Review {
         let mut conditions = self.base.script.iter().filter_map(|entry| entry.initial_condition());
         let has_retries =
             calls.any(|call| call.retries > 0) || conditions.any(|it| matches!(it, Condition::Retries(_)));
-        if has_retries { 5.0 } else { 1.0 }
+        if has_retries { 8.0 } else { 1.0 }
     }
 
     /// Whether no server is saturated, and the routes fare as they do with room to spare.

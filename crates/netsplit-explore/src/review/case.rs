@@ -68,12 +68,19 @@ impl Case {
     pub fn title(&self) -> String {
         let who = &self.who;
         match self.fault {
+            Fault::Crash if self.lasts == LONGEST => {
+                say!("{who} is down for {seconds} s", who, seconds = self.lasts)
+            }
             Fault::Crash => say!("{who} crashes", who),
             Fault::Cut => say!("{who} is cut off", who),
             Fault::Slow => say!("{who} is slow", who),
             Fault::Pause => say!("{who} pauses for {seconds} s", who, seconds = self.lasts),
             Fault::DiskLoss => say!("{who} loses its disk", who),
         }
+    }
+
+    pub(super) fn prolonged(&self) -> Self {
+        Self { lasts: LONGEST, ..self.clone() }
     }
 
     pub(super) fn end(&self) -> SimTime {
@@ -125,17 +132,32 @@ impl Review {
         for (at, group) in self.graph.groups.iter().enumerate() {
             let Some(worst) = most_needed(group, survey) else { continue };
             let (one, count) = (self.crash_of(at, worst), group.members.len());
-            cases.extend(as_all(one.clone()));
-            cases.push(Case {
-                fault: Fault::Pause,
-                lasts: one.lasts.max(self.seconds_to_redeliver(at)),
-                ..one.clone()
-            });
-            cases.extend(self.trusts_one_disk(at).then(|| Case { fault: Fault::DiskLoss, ..one.clone() }));
-            if count > 1 {
-                let who = say!("{name} (all {count})", name = group.name, count);
+            let whole = |who| {
                 let members = group.members.iter().copied().collect();
-                cases.extend(as_all(Case { members, target: Target::PartOf(group.members[0]), who, ..one }));
+                Case { members, target: Target::PartOf(group.members[0]), who, ..one.clone() }
+            };
+            let is_managed = self.map.parts[at].managed;
+            let smallest =
+                if is_managed { whole(say!("{name} (all of it)", name = group.name)) } else { one.clone() };
+            cases.extend(as_all(smallest.clone()));
+            // A provider handles the failover of its stores, but its functions can freeze like any other.
+            if !is_managed || self.map.parts[at].kind.is_service() {
+                cases.push(Case {
+                    fault: Fault::Pause,
+                    lasts: one.lasts.max(self.seconds_to_redeliver(at)),
+                    ..smallest
+                });
+            }
+            if is_managed {
+                continue;
+            }
+            let has_jobs = self.map.parts[at].kind.is_broker() && count > 1;
+            cases.extend(
+                (has_jobs || self.trusts_one_disk(at))
+                    .then(|| Case { fault: Fault::DiskLoss, ..one.clone() }),
+            );
+            if count > 1 {
+                cases.extend(as_all(whole(say!("{name} (all {count})", name = group.name, count))));
             }
         }
         cases.extend(self.crashes_of_regions().into_iter().flat_map(as_all));
@@ -178,16 +200,18 @@ impl Review {
         seconds.max().unwrap_or_default().min(LONGEST)
     }
 
-    pub(super) fn brokers_of(&self, at: usize) -> impl Iterator<Item = &Part> {
+    fn brokers_of(&self, at: usize) -> impl Iterator<Item = &Part> {
         let callers = self.map.callers(&self.map.parts[at].name).map(|caller| &self.map.parts[caller]);
         callers.filter(|part| part.kind.is_broker())
     }
 
-    /// Whether a part acknowledges writes that only one disk has. A cluster waits for a majority.
-    fn trusts_one_disk(&self, at: usize) -> bool {
+    /// Whether a part acknowledges writes that only one disk has. A cluster waits for a majority, and a broker
+    /// with replicas for a second copy.
+    pub(super) fn trusts_one_disk(&self, at: usize) -> bool {
         let part = &self.map.parts[at];
         match part.kind {
             Kind::Database => part.replicas == 1 || !part.is_cluster(),
+            _ if part.replicas > 1 => false,
             Kind::Topic => !part.calls.is_empty(),
             kind => kind.is_asynchronous(),
         }

@@ -29,8 +29,9 @@ pub struct Impact {
     pub violated: Vec<String>,
     /// The jobs at the end of the run.
     pub jobs: JobCounts,
-    /// Whether it hit all instances of a consumer.
+    /// Whether it hit all instances of a consumer, or of a part that one calls.
     pub delays_jobs: bool,
+    trusts_one_disk: bool,
     /// Whether every route had enough requests for its failures to show.
     pub(super) is_conclusive: bool,
     /// Why the run has no full result.
@@ -48,6 +49,8 @@ pub struct RouteImpact {
     pub failed: f64,
     /// Whether they failed until the fault ended.
     pub persists: bool,
+    /// Whether they were slow when it ended.
+    ends_slow: bool,
     /// The 99th percentile of those that were answered.
     pub p99: Option<SimDuration>,
     /// The length of its longest outage.
@@ -62,6 +65,14 @@ impl Impact {
             && self.routes.iter().any(|route| route.persists)
     }
 
+    /// Whether a longer crash might do that.
+    pub(super) fn is_unsettled(&self) -> bool {
+        self.case.is_single()
+            && self.case.fault == Fault::Crash
+            && !self.is_single_point()
+            && self.routes.iter().any(|route| route.ends_slow)
+    }
+
     /// Whether an acknowledged write was lost.
     pub fn loses_data(&self) -> bool {
         self.violated.iter().any(|name| name == "nothing-lost")
@@ -69,7 +80,7 @@ impl Impact {
 
     /// Whether one was lost, or only lucky timing kept it from that.
     pub fn risks_data(&self) -> bool {
-        self.loses_data() || self.case.fault == Fault::DiskLoss
+        self.loses_data() || self.case.fault == Fault::DiskLoss && self.trusts_one_disk
     }
 
     /// Whether a customer paid twice.
@@ -107,6 +118,14 @@ impl Review {
         }
     }
 
+    fn serves_jobs(&self, at: usize, healthy: &PointResults) -> bool {
+        let is_used = |broker| self.servers(broker, &healthy.usage).any(|server| server.received > 0);
+        let mut brokers =
+            (0..self.map.parts.len()).filter(|it| *it != at && self.map.parts[*it].kind.is_broker());
+        !self.map.parts[at].is_cache_aside()
+            && brokers.any(|broker| is_used(broker) && self.map.reach(broker).contains(&at))
+    }
+
     /// All requests during the fault; and for each route, those of the fault and then of each of its seconds.
     pub(super) fn probe(&self, case: &Case) -> Probe {
         let second = |number| -> SimTime { START + SimDuration::from_secs(number) };
@@ -136,9 +155,9 @@ impl Review {
             violated: point.verdicts.values().flat_map(|verdict| verdict.violated.clone()).collect(),
             jobs: JobCounts::total(&point.usage).unwrap_or_default(),
             delays_jobs: case.part.is_some_and(|at| {
-                self.brokers_of(at).next().is_some()
-                    && case.members.len() == self.graph.groups[at].members.len()
+                self.serves_jobs(at, healthy) && case.members.len() == self.graph.groups[at].members.len()
             }),
+            trusts_one_disk: case.part.is_some_and(|at| self.trusts_one_disk(at)),
             is_conclusive: self.rare_routes(healthy).is_none(),
             problem: problem(point),
         }
@@ -160,11 +179,12 @@ fn of_route(name: &str, whole: &Aggregate, each: &[Aggregate], normal: &Summary)
     let during = &whole.pooled;
     let usual = normal.failed_share().unwrap_or_default();
     let fails = |summary: &Summary| unusual_failures(summary, normal) > 0.0;
-    let persists = fails(&pooled(&each[each.len() - LAST_SECONDS..]));
+    let end = pooled(&each[each.len() - LAST_SECONDS..]);
+    let persists = fails(&end);
     let last = each.iter().rposition(|second| fails(&second.pooled));
     let seconds = if persists { each.len() } else { last.map_or(0, |last| last + 1) };
     let p99 = during.percentile(P99);
-    let is_slow = during.mean() > normal.mean().map(|mean| mean + mean);
+    let [is_slow, ends_slow] = [during, &end].map(|it| it.mean() > normal.mean().map(|mean| mean + mean));
     let failed = pooled(&each[..seconds]).failed_share().unwrap_or_default();
     // A route that fails anyway also has outages anyway.
     (seconds > 0 || is_slow || outage.is_some() && usual == 0.0).then(|| RouteImpact {
@@ -172,6 +192,7 @@ fn of_route(name: &str, whole: &Aggregate, each: &[Aggregate], normal: &Summary)
         seconds,
         failed,
         persists,
+        ends_slow,
         p99,
         outage,
     })

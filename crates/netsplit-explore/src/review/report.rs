@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 
+use netsplit_map::{Choice, Kind, Part};
 use netsplit_scenarios::measure::Recovery;
 use netsplit_sim::time::SimDuration;
 use netsplit_words::{grouped, say};
@@ -76,6 +77,7 @@ impl Review {
             }
             names => Some(say!("Single points of failure: {names}.", names = names.join(", "))),
         });
+        conclusions.extend(self.map.caveats(&single_points).into_iter().filter(|_| !impacts.is_empty()));
         let curable = Vec::from_iter(singles.iter().map(|impact| &impact.case).filter(|_| is_conclusive));
         let remedies = self.remedies(&curable, &survey, runner).await;
         let capacity = self.capacity(&survey, runner).await?;
@@ -113,8 +115,24 @@ impl Review {
         let points = cases.iter().zip(&results.points);
         let mut impacts =
             Vec::from_iter(points.map(|(case, point)| self.impact(case, point, &survey.healthy)));
+        self.prolong(&mut impacts, survey, runner).await;
         impacts.sort_by_key(|impact| Reverse(impact.severity()));
         impacts
+    }
+
+    /// If the survivors of a crash are slightly too few, their queues take long to outgrow a timeout. So a crash
+    /// that ends with slow answers is run again for longer.
+    pub(super) async fn prolong(&self, impacts: &mut [Impact], survey: &Survey, runner: &impl Runner) {
+        let unsettled = Vec::from_iter(impacts.iter_mut().filter(|impact| impact.is_unsettled()));
+        if unsettled.is_empty() {
+            return;
+        }
+        let cases = Vec::from_iter(unsettled.iter().map(|impact| impact.case.prolonged()));
+        let results =
+            runner(say!("Trying each fault on each part…"), self.batch_of_cases(cases.clone())).await;
+        for ((impact, case), point) in unsettled.into_iter().zip(&cases).zip(&results.points) {
+            *impact = self.impact(case, point, &survey.healthy);
+        }
     }
 
     fn overloaded(&self, survey: &Survey) -> Option<Bottleneck> {
@@ -142,9 +160,28 @@ impl Review {
         let counts = healthy.aggregates.iter().map(|all| all.pooled.ended() as f64);
         let scale = LAST_SECONDS as f64 * self.rate() / counts.clone().sum::<f64>().max(1.0);
         let rare = self.routes().into_iter().zip(counts).filter(|(_, count)| count * scale < FEWEST_REQUESTS);
-        let names = Vec::from_iter(rare.map(|((name, _), _)| name)).join(", ");
+        let routes = Vec::from_iter(rare.map(|((name, _), _)| name));
+        let names = if routes.is_empty() { self.rare_parts(healthy) } else { routes }.join(", ");
         (!names.is_empty())
             .then(|| say!("Too few requests to judge: {names}. Raise the rate or the share.", names))
+    }
+
+    /// The parts that requests need, but so few that their failures could be missed.
+    fn rare_parts(&self, healthy: &PointResults) -> Vec<&str> {
+        let mut rare = Vec::new();
+        for at in self.map.needed_parts() {
+            let (part, servers) = (&self.map.parts[at], self.servers(at, &healthy.usage));
+            let rates = servers.map(|it| it.received as f64 * 1e9 / it.uptime.max(1) as f64);
+            let mut calls = self.map.parts.iter().flat_map(|caller| &caller.calls);
+            // The servers of a cluster do not count their requests.
+            let is_chosen =
+                !part.is_cluster() && calls.any(|it| it.to == part.name && it.choice == Choice::OneOf);
+            let requests = LAST_SECONDS as f64 * rates.sum::<f64>();
+            if requests < FEWEST_REQUESTS && (requests > 0.0 || is_chosen) {
+                rare.push(part.name.as_str());
+            }
+        }
+        rare
     }
 
     fn details(&self, singles: &[&Impact], remedies: &[Remedy]) -> Vec<String> {
@@ -164,7 +201,11 @@ impl Review {
                 changes = changes.join("; ")
             )
         });
-        routes.chain(causes).chain(advice).collect()
+        let is_async = |part: &&Part| part.kind == Kind::Database && !part.is_cluster();
+        let databases = remedies.iter().filter_map(|remedy| self.map.part(&remedy.name)).filter(is_async);
+        let risks =
+            databases.map(|it| say!("But a failover of {name} can lose its latest writes.", name = it.name));
+        routes.chain(causes).chain(advice).chain(risks).collect()
     }
 
     fn method(&self) -> String {
@@ -193,7 +234,7 @@ impl Capacity {
                 name
             ),
             (Some(carried), Some(too_much)) => {
-                let claim = if self.is_saturated {
+                let claim = if self.is_at_bottleneck {
                     say!(
                         "The first bottleneck is {name}: it saturates at about {rate} requests a second.",
                         name,
@@ -262,7 +303,7 @@ impl Impact {
         };
         let mut all =
             Vec::from_iter([(true, true), (false, true), (false, false)].iter().filter_map(of_kind));
-        all.extend(self.delays_jobs.then(|| say!("its jobs are delayed").to_owned()));
+        all.extend(self.delays_jobs.then(|| say!("jobs are delayed").to_owned()));
         match all[..] {
             [] if self.is_conclusive => say!("users notice nothing").to_owned(),
             [] => say!("too few requests to tell").to_owned(),

@@ -151,8 +151,11 @@ impl Draft {
             }
             _ if meaning == Meaning::Reads => Fate::Plain(Role::Reads),
             _ if meaning == Meaning::Writes => Fate::Plain(Role::Writes),
-            (Kind::Service | Kind::Worker, Kind::Service) if is_dotted && !is_reply() => {
+            (Kind::Service | Kind::Worker, Kind::Service | Kind::Database) if is_dotted && !is_reply() => {
                 Fate::Doubtful(Role::Call, say!("it is dotted, but the request waits for it"))
+            }
+            (Kind::Service, Kind::Worker) => {
+                Fate::Doubtful(Role::Call, say!("the request waits for this worker, since no queue feeds it"))
             }
             _ => return None,
         })

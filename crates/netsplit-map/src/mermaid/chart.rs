@@ -11,6 +11,8 @@ pub(super) struct Chart<'a> {
     /// In the order of their first mention.
     pub(super) nodes: Vec<Node<'a>>,
     pub(super) arrows: Vec<Arrow>,
+    /// The labels that arrows refer to.
+    pub(super) labels: Vec<&'a str>,
     /// The comments that begin with `netsplit:`, each with its line and without that word.
     pub(super) settings: Vec<(usize, &'a str)>,
     /// The lines with styles, links and descriptions.
@@ -40,6 +42,10 @@ pub(super) struct Arrow {
     pub(super) is_dotted: bool,
     pub(super) has_two_heads: bool,
     pub(super) meaning: Meaning,
+    /// A position in [`Chart::labels`].
+    pub(super) label: Option<usize>,
+    /// The percentage in its label.
+    pub(super) share: Option<u32>,
 }
 
 /// What the label of an arrow says.

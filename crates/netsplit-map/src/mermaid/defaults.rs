@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use netsplit_sim::time::SimDuration;
 
-use crate::{Kind, Map, Requests, Routes, Trail};
+use crate::{Call, Choice, Kind, Map, Part, Requests, Routes, Trail};
 
 /// A cache that is down must leave time for the database.
 const CACHE_TIMEOUT: SimDuration = SimDuration::from_millis(50);
@@ -23,7 +23,7 @@ pub(super) struct Open {
 /// What one request to a part causes, if it takes every call that is not a choice.
 #[derive(Clone)]
 struct Demand {
-    /// Its mean latency.
+    /// Its mean latency, while the parts that it can do without are down.
     seconds: f64,
     /// By part, the mean and the highest number of requests.
     visits: Vec<(f64, f64)>,
@@ -33,6 +33,17 @@ impl Demand {
     fn timeout_seconds(&self) -> u64 {
         1 + (5.0 * self.seconds).min(600.0) as u64
     }
+
+    /// Leaves the caller time to go on.
+    fn short_timeout(&self) -> SimDuration {
+        SimDuration::from_millis(100 * (2 + (50.0 * self.seconds).min(6_000.0) as u64))
+    }
+}
+
+/// Whether a request can still succeed after the call at this index has failed.
+fn goes_on_without(part: &Part, index: usize) -> bool {
+    let is_any = |call: &Call| call.choice == Choice::AnyOf;
+    part.calls[index].optional || is_any(&part.calls[index]) && part.calls[index + 1..].iter().any(is_any)
 }
 
 /// The map must have passed its check.
@@ -48,6 +59,7 @@ pub(super) fn choose(map: &mut Map, open: &Open) {
         let has_routes = map.reach(at).iter().any(|to| map.parts[*to].kind == Kind::Gateway);
         let held = if has_routes { demands[at].timeout_seconds() as f64 } else { demands[at].seconds };
         let part = &mut map.parts[at];
+        part.enable_failover();
         let workers = (rate * held / f64::from(part.instances)).min(8_000.0) as u32;
         if part.kind.settings().contains(&"workers") && workers > part.workers {
             part.workers = workers.next_power_of_two();
@@ -62,6 +74,7 @@ pub(super) fn choose(map: &mut Map, open: &Open) {
         let (target, part) = (map.parts[position].clone(), &mut map.parts[at]);
         let (has_choice, before) =
             (part.kind == Kind::Users && part.calls.len() > 1, part.calls[index].clone());
+        let is_brief = goes_on_without(part, index);
         let call = &mut part.calls[index];
         if call.on == Requests::All
             && !part.kind.is_asynchronous()
@@ -75,7 +88,7 @@ pub(super) fn choose(map: &mut Map, open: &Open) {
                 _ => Requests::All,
             };
         }
-        call.share = has_choice.then_some(1);
+        call.share = call.share.or(has_choice.then_some(1));
         call.eject = part.kind.is_service()
             && !target.is_cache_aside()
             && (target.instances > 1 || target.read_replicas);
@@ -83,6 +96,8 @@ pub(super) fn choose(map: &mut Map, open: &Open) {
             target.charges && users.iter().any(|from| demands[*from].visits[position].1 > 1.0);
         if target.is_cache_aside() {
             call.timeout = CACHE_TIMEOUT;
+        } else if is_brief {
+            call.timeout = demands[position].short_timeout();
         } else if !part.kind.is_asynchronous() {
             call.timeout = SimDuration::from_secs(demands[position].timeout_seconds());
         }
@@ -100,10 +115,12 @@ fn demand(map: &Map, at: usize, trail: Trail, known: &mut BTreeMap<(usize, Trail
     let (mut waiting, mut visits) = (0.0, vec![(0.0, 0.0); map.parts.len()]);
     let combined = |one: f64, other: f64| if part.kind.chooses_one() { one.max(other) } else { one + other };
     let share = if part.kind.chooses_one() { 1.0 / part.calls.len() as f64 } else { 1.0 };
-    for (_, target) in map.calls(at) {
+    for (index, (_, target)) in map.calls(at).enumerate() {
         let Some(trail) = map.trail_after(trail, at, target) else { continue };
         let below = demand(map, target, trail, known);
-        waiting = combined(waiting, below.seconds + HOP);
+        let seconds =
+            if goes_on_without(part, index) { below.short_timeout().0 as f64 / 1e9 } else { below.seconds };
+        waiting = combined(waiting, seconds + HOP);
         for (own, (mean, most)) in visits.iter_mut().zip(below.visits) {
             *own = (own.0 + share * mean, combined(own.1, most));
         }

@@ -5,11 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use netsplit_words::say;
 
 use super::chart::{ARROWS, Arrow, Chart, Node};
-use super::reading::{Corrections, Role, Subject};
+use super::choices::Question;
+use super::prose::Form;
+use super::reading::{CONFIRMED, Corrections, Role, Subject};
 use super::saved::{self, Saved};
 use super::words::Words;
 use super::{at_line, guess, label, syntax, write};
-use crate::{Call, Kind, Part, Problem, Requests};
+use crate::{Call, Choice, Kind, Part, Problem, Requests};
 
 /// A part, still without calls.
 pub(super) struct Piece {
@@ -19,6 +21,11 @@ pub(super) struct Piece {
     pub(super) words: Words,
     /// Whether it has a round shape, as actors often do.
     pub(super) is_round: bool,
+    pub(super) form: Form,
+    /// The subgraph around its box.
+    pub(super) parent: Option<usize>,
+    /// For an added part, the box that it is a piece of.
+    pub(super) belongs_to: Option<usize>,
     pub(super) origin: Origin,
     /// Whether it is left out of the map, or has become part of another.
     pub(super) is_gone: bool,
@@ -49,6 +56,7 @@ pub(super) struct Link {
     /// The arrow of the chart that it stands for.
     pub(super) drawn: Option<usize>,
     pub(super) on: Requests,
+    pub(super) choice: Choice,
     /// Whether its direction is the reader's or that of a comment.
     pub(super) is_given: bool,
     /// The call in the comments.
@@ -64,6 +72,13 @@ pub(super) struct Draft {
     pub(super) roles: BTreeMap<usize, Role>,
     pub(super) notes: BTreeMap<Subject, Vec<String>>,
     pub(super) doubts: BTreeSet<Subject>,
+    /// By box.
+    pub(super) questions: BTreeMap<usize, Question>,
+    /// The boxes whose number of machines neither the chart nor the reader gives.
+    pub(super) uncounted: Vec<usize>,
+    pub(super) corrections: Corrections,
+    /// The words of [`Chart::labels`].
+    pub(super) labels: Vec<Words>,
     pub(super) remarks: Vec<String>,
     pub(super) changes: Vec<Part>,
 }
@@ -72,8 +87,12 @@ impl Draft {
     pub(super) fn of(chart: &Chart<'_>, corrections: &Corrections) -> Result<Self, Problem> {
         let (changes, saved): (Vec<_>, Vec<_>) =
             saved::read(chart)?.into_iter().partition(|saved| saved.id == saved::CHANGE);
-        let mut draft =
-            Self { changes: changes.into_iter().map(|saved| saved.part).collect(), ..Self::default() };
+        let mut draft = Self {
+            changes: changes.into_iter().map(|saved| saved.part).collect(),
+            corrections: corrections.clone(),
+            labels: chart.labels.iter().map(|label| Words::of(label)).collect(),
+            ..Self::default()
+        };
         for Saved { line, .. } in
             saved.iter().filter(|saved| chart.nodes.iter().all(|node| node.id != saved.id))
         {
@@ -83,7 +102,8 @@ impl Draft {
             |node: &Node<'_>| saved.iter().find(|saved| saved.id == node.id).map(|saved| &saved.part);
         let parts: Vec<Option<&Part>> = chart.nodes.iter().map(saved_of).collect();
         for (at, node) in chart.nodes.iter().enumerate() {
-            let correction = corrections.get(&Subject::Box(at)).map(|chosen| Kind::ALL.get(*chosen).copied());
+            let chosen = corrections.get(&Subject::Box(at)).filter(|chosen| **chosen != CONFIRMED);
+            let correction = chosen.map(|chosen| Kind::ALL.get(*chosen).copied());
             draft.add_box(node, parts[at].filter(|_| correction.is_none()), correction.flatten());
             draft.pieces[at].is_gone = chart.is_subgraph(at) || correction == Some(None);
         }
@@ -94,8 +114,14 @@ impl Draft {
                 .filter(|_| is_saved(&draft, arrow.from) && is_saved(&draft, arrow.to));
             let saved =
                 ends.and_then(|(from, to)| from.calls.iter().find(|call| call.to == to.name)).cloned();
-            let link =
-                Link { arrow, drawn: Some(drawn), on: Requests::All, is_given: saved.is_some(), saved };
+            let link = Link {
+                arrow,
+                drawn: Some(drawn),
+                on: Requests::All,
+                choice: Choice::All,
+                is_given: saved.is_some(),
+                saved,
+            };
             match corrections.get(&Subject::Arrow(drawn)).and_then(|chosen| Role::ALL.get(*chosen)) {
                 Some(role) => draft.read_as(Link { is_given: true, saved: None, ..link }, *role),
                 None => draft.links.push(link),
@@ -106,9 +132,7 @@ impl Draft {
 
     fn add_box(&mut self, node: &Node<'_>, saved: Option<&Part>, chosen: Option<Kind>) {
         let is_unchanged = |part: &&Part| node.label.is_none_or(|text| text == label::escape(&part.name));
-        let drawn = || {
-            [node.label.unwrap_or(""), node.id].iter().find_map(|text| label::lines(text).into_iter().next())
-        };
+        let drawn = || [node.label.unwrap_or(""), node.id].iter().find_map(|text| label::head(text));
         let wanted = saved.filter(is_unchanged).map(|part| part.name.clone()).or_else(drawn);
         let wanted =
             wanted.unwrap_or_else(|| Kind::Service.title().to_owned()).replace(char::is_control, " ");
@@ -135,6 +159,9 @@ impl Draft {
             label: wanted,
             words,
             is_round: ["([", "(("].contains(&node.shape),
+            form: Form::of(node),
+            parent: node.parent,
+            belongs_to: None,
             origin,
             is_gone: false,
             merged_into: None,
@@ -149,11 +176,21 @@ impl Draft {
             label,
             words: Words::default(),
             is_round: false,
+            form: Form::Name,
+            parent: None,
+            belongs_to: None,
             origin: Origin::Chosen,
             is_gone: false,
             merged_into: None,
         });
         self.pieces.len() - 1
+    }
+
+    /// Adds a part that does some of the work of a box, and so has as many machines.
+    pub(super) fn add_piece_of(&mut self, whole: usize, noun: &str, kind: Kind) -> usize {
+        let at = self.add(&format!("{} {noun}", self.name(whole)), kind);
+        self.pieces[at].belongs_to = Some(whole);
+        at
     }
 
     /// This name, or a similar one.

@@ -4,11 +4,12 @@ use std::collections::BTreeSet;
 
 use netsplit_words::say;
 
-use super::chart::Chart;
+use super::chart::{Arrow, Chart};
 use super::defaults::{self, Open};
-use super::draft::{Draft, Origin};
-use super::reading::{Reading, Role, Subject};
-use crate::{Call, Kind, Map, Part, Problem, Replication, Requests};
+use super::draft::{Draft, Link, Origin};
+use super::reading::{Machines, Reading, Role, Subject};
+use crate::critique::OPEN_CALLS;
+use crate::{Call, Choice, Kind, Map, Part, Problem, Replication, Requests};
 
 impl Draft {
     /// An arrow for reads would never be taken at a worker, which gets only writes. There it means every job.
@@ -55,12 +56,11 @@ impl Draft {
                     (None, Some(saved)) => part.calls.push(Call { to, ..saved.clone() }),
                     (None, None) => {
                         open.calls.push((position, part.calls.len()));
-                        let role = link.drawn.and_then(|drawn| self.roles.get(&drawn));
-                        let optional = role == Some(&Role::Optional) && part.kind.is_service();
-                        part.calls.push(Call { on: link.on, optional, ..Call::new(&to) });
+                        part.calls.push(self.call(link));
                     }
                 }
             }
+            part.assumed.extend(self.has_open_calls(at).then(|| OPEN_CALLS.to_owned()));
             map.parts.push(part);
         }
         map.check()?;
@@ -80,15 +80,56 @@ impl Draft {
         Ok(map)
     }
 
+    fn call(&self, link: &Link) -> Call {
+        let Arrow { from, to, share, .. } = link.arrow;
+        let mut call = Call { on: link.on, ..Call::new(&self.name(to)) };
+        if self.kind(from).is_service() {
+            (call.optional, call.choice) = (self.is_optional(link), link.choice);
+        }
+        if call.choice == Choice::OneOf || self.kind(from).choice() == Choice::OneOf {
+            // The arrows without a percentage divide what the others leave.
+            let rivals = self.links.iter().filter(|it| it.arrow.from == from && it.choice == link.choice);
+            let given: u32 = rivals.clone().filter_map(|it| it.arrow.share).sum();
+            let others = rivals.filter(|it| it.arrow.share.is_none()).count() as u32;
+            call.share =
+                share.or_else(|| (given > 0).then(|| (100_u32.saturating_sub(given) / others).max(1)));
+        }
+        call
+    }
+
+    fn is_open(&self, subject: Subject) -> bool {
+        self.doubts.contains(&subject) && !self.corrections.contains_key(&subject)
+    }
+
+    fn has_open_calls(&self, at: usize) -> bool {
+        let is_guess = |link: &Link| {
+            link.arrow.from == at
+                && self.is_optional(link)
+                && link.drawn.is_some_and(|it| self.is_open(Subject::Arrow(it)))
+        };
+        self.is_open(Subject::Calls(at)) || self.links.iter().any(is_guess)
+    }
+
     /// The boxes and arrows that no comment defines, the doubtful ones first.
     pub(super) fn readings(&self, chart: &Chart<'_>) -> Vec<Reading> {
         let reading = |subject, title, chosen, facts: Vec<String>| {
             let note = [&facts[..], self.notes.get(&subject).map_or(&[], Vec::as_slice)].concat().join("; ");
-            Reading { subject, title, chosen, note, is_doubtful: self.doubts.contains(&subject) }
+            Reading { subject, title, chosen, machines: None, note, is_doubtful: self.is_open(subject) }
         };
         let label = |at: usize| self.pieces[at].label.chars().take(60).collect::<String>();
         let is_saved = |at: usize| self.pieces[at].origin == Origin::Saved;
+        let names = |boxes: &mut dyn Iterator<Item = &usize>| {
+            Vec::from_iter(boxes.map(|at| self.name(*at))).join(", ")
+        };
         let mut all = Vec::new();
+        if !self.uncounted.is_empty() {
+            let chosen = self.answer(Subject::Uncounted).unwrap_or(Machines::One) as usize;
+            all.push(reading(Subject::Uncounted, names(&mut self.uncounted.iter()), chosen, Vec::new()));
+        }
+        for (at, question) in self.questions.iter().filter(|(at, _)| !self.pieces[**at].is_gone) {
+            let title = format!("{} → {}", self.name(*at), names(&mut question.targets.iter()));
+            all.push(reading(Subject::Calls(*at), title, question.choice as usize, Vec::new()));
+        }
         for at in (0..chart.nodes.len()).filter(|at| !chart.is_subgraph(*at) && !is_saved(*at)) {
             let kept =
                 std::iter::successors(Some(at), |at| self.pieces[*at].merged_into).last().unwrap_or(at);
@@ -100,7 +141,9 @@ impl Draft {
                 (!is_gone && (kept != at || part.name != label(at)))
                     .then(|| say!("in the part {name}", name = part.name)),
             );
-            all.push(reading(Subject::Box(at), label(at), chosen, facts));
+            let has_servers = kept == at && !is_gone && part.kind != Kind::Users;
+            let machines = has_servers.then(|| (Subject::Machines(at), Machines::of(part) as usize));
+            all.push(Reading { machines, ..reading(Subject::Box(at), label(at), chosen, facts) });
         }
         for (drawn, arrow) in chart.arrows.iter().enumerate() {
             let role = self.roles.get(&drawn).copied().unwrap_or_default();
@@ -122,7 +165,7 @@ fn facts(part: &Part) -> Vec<String> {
         .filter(|(_, count)| *count > 1)
         .map(|(setting, count)| format!("{setting} {count}"));
     let others = [
-        (part.replication != Replication::Async, part.caption()),
+        (part.managed || part.replication != Replication::Async, part.caption()),
         (part.charges, say!("it charges the customer")),
     ];
     counts

@@ -58,6 +58,10 @@ pub(super) const FRONTENDS: &str =
     "frontend ui spa react angular vue flutter web website dashboard portal admin cli";
 /// What others ask who a user is.
 pub(super) const IDENTITY: &str = "authorizer iam cognito keycloak oidc auth0 okta";
+/// Those of the products above that exist only as a provider's service.
+pub(super) const MANAGED: &str = "managed cdn cloudfront cloudflare fastly akamai alb elb nlb dns route53 s3 dynamodb \
+                                  spanner bigquery firestore pinecone sqs sns kinesis eventbridge eventhub lambda \
+                                  cognito auth0 okta stripe paypal adyen braintree";
 /// Stores that serve files without a service.
 pub(super) const FILES: &str = "s3 minio bucket storage static";
 const ASIDES: &str = "monitoring observability metric log logging alert alerting legend note return response";
@@ -123,11 +127,10 @@ pub(super) fn kind_of(node: &Node<'_>) -> Option<Kind> {
 /// A part with the settings that the words of its box give.
 pub(super) fn part(name: &str, kind: Kind, all: &Words) -> Part {
     let mut part = Part::new(name, kind);
-    let count = all.times().or_else(|| all.count("instance replica node pod server worker copies"));
+    let count = copies(all, kind);
     if kind == Kind::Database {
         if all.has("etcd zookeeper consul raft cockroach cockroachdb spanner tidb") {
             part.replication = Replication::Raft;
-            part.client_moves_on = true;
         } else if all.has("cassandra scylla scylladb riak quorum") {
             part.replication = Replication::Quorum;
         }
@@ -140,17 +143,40 @@ pub(super) fn part(name: &str, kind: Kind, all: &Words) -> Part {
                 1 + u16::from(has_copies)
             })
             .min(9);
-        part.assumed.extend((count.is_none() && part.replicas > 1).then(|| "replicas".to_owned()));
         let shards = all.count("shard partition");
         part.shards = shards.unwrap_or(1 + u16::from(all.has("sharded")));
         part.assumed.extend((shards.is_none() && part.shards > 1).then(|| "shards".to_owned()));
-    } else if kind.settings().contains(&"instances") {
+    } else {
         let are_several = all.has("xn instances pods servers replicas fleet asg autoscaling cluster");
-        part.instances = count.unwrap_or(1 + u16::from(are_several));
-        part.assumed.extend((count.is_none() && are_several).then(|| "instances".to_owned()));
+        part.set_copies(count.unwrap_or(if are_several { several(&part) } else { 1 }));
     }
+    part.assume_size(count.is_none() && kind != Kind::Users);
     part.charges = kind.is_service() && all.has(PAYMENTS);
     part
+}
+
+/// The number of copies that a label gives.
+pub(super) fn copies(words: &Words, kind: Kind) -> Option<u16> {
+    let with_primary = || Some(words.count(REPLICAS).filter(|_| words.has(PRIMARIES))? + 1);
+    let of_kind = || words.count(if kind.is_broker() { "broker" } else { "worker" });
+    words
+        .times()
+        .or_else(with_primary)
+        .or_else(|| words.count("instance replica node pod server copies"))
+        .or_else(of_kind)
+}
+
+/// The usual number of copies, where a chart says only that there are several.
+pub(super) fn several(part: &Part) -> u16 {
+    if part.is_cluster() || part.kind.is_broker() { 3 } else { 2 }
+}
+
+/// The percentage in the label of an arrow.
+pub(super) fn share(label: &str) -> Option<u32> {
+    let before = label.split_once('%')?.0.trim_end();
+    let number = before.rsplit(|letter: char| !letter.is_ascii_digit() && letter != '.').next()?;
+    let whole: u32 = number.split('.').next()?.parse().ok()?;
+    (whole <= 100).then_some(whole.max(1))
 }
 
 const REPLICAS: &str = "replica standby secondary slave follower reader 从库";
@@ -171,7 +197,7 @@ pub(super) fn meaning(label: &str) -> Meaning {
     let (reads, writes) = (words.has("read select"), words.has("write insert update save persist"));
     [
         (words.has("replicate replication replicated replica wal binlog sync"), Meaning::Replicates),
-        (words.has("optional fallback besteffort"), Meaning::Optional),
+        (words.has("optional fallback besteffort async"), Meaning::Optional),
         (words.has("validate verify authenticate authorize introspect jwks"), Meaning::Verifies),
         (produces && consumes, Meaning::ProducesAndConsumes),
         (produces, Meaning::Produces),

@@ -38,7 +38,7 @@ impl Draft {
             if writers.is_empty() {
                 continue;
             }
-            let feed = self.add(&format!("{} changes", self.name(store)), Kind::Topic);
+            let feed = self.add_piece_of(store, "changes", Kind::Topic);
             self.move_links(store, feed, &fed);
             writers.into_iter().for_each(|writer| self.link(writer, feed));
             self.doubt(
@@ -74,7 +74,8 @@ impl Draft {
         let users = self.add(Kind::Users.title(), Kind::Users);
         for entry in entries {
             self.link(users, entry);
-            self.note(Subject::Box(entry), say!("users were added that call it"));
+            let remark = if self.says(entry, BACKGROUND) { Self::doubt } else { Self::note };
+            remark(self, Subject::Box(entry), say!("users were added that call it"));
         }
     }
 
@@ -123,7 +124,7 @@ impl Draft {
         if callers.is_empty() || !self.is_store(store) {
             return;
         }
-        let service = self.add(&format!("{} API", self.name(store)), Kind::Service);
+        let service = self.add_piece_of(store, "API", Kind::Service);
         for Link { arrow, .. } in &mut self.links {
             if arrow.to == store && callers.contains(&arrow.from) {
                 arrow.to = service;

@@ -171,10 +171,31 @@ impl Draft {
             let is_only_store =
                 self.is_store(at) && self.is_called(at) && self.sources(at).all(has_nothing_else);
             if self.kind(at) == Kind::Cache && is_only_store && !self.says(at, "cache") {
-                let copies = self.pieces[at].part.instances;
                 self.revise(at, Kind::Database);
-                self.pieces[at].part.replicas = copies.min(9);
                 self.doubt(Subject::Box(at), say!("named like a cache, but its callers have no other store"));
+            }
+        }
+    }
+
+    /// At the end of a path, no arrow shows what a box is, or whether a request can do without it.
+    pub(super) fn doubt_ends(&mut self) {
+        for at in self.guesses() {
+            let is_awaited = self.links.iter().any(|link| {
+                link.arrow.to == at && self.kind(link.arrow.from).is_service() && !self.is_optional(link)
+            });
+            if self.calls(at) || !is_awaited {
+                continue;
+            }
+            let is_asked = self.questions.values().any(|question| question.targets.contains(&at));
+            let is_only_store = self
+                .sources(at)
+                .any(|from| self.targets(from).all(|to| to == at || self.kind(to).is_broker()));
+            if self.kind(at) == Kind::Cache
+                && (is_only_store || !self.says(at, "cache caching") || self.says(at, "session queue"))
+            {
+                self.doubt(Subject::Box(at), say!("requests do without a cache, but not without a database"));
+            } else if self.pieces[at].origin == Origin::Unknown && !is_asked {
+                self.doubt(Subject::Box(at), say!("nothing says what it is, and requests wait for it"));
             }
         }
     }

@@ -22,6 +22,15 @@ pub(super) fn lines(label: &str) -> Vec<String> {
     plain.lines().map(line).filter(|line| !line.is_empty()).collect()
 }
 
+/// The first line of a label, without a remark that only begins in it.
+pub(super) fn head(label: &str) -> Option<String> {
+    let mut lines = lines(label).into_iter();
+    let first = lines.next()?;
+    let open = first.rfind('(').filter(|at| !first[*at..].contains(')')).unwrap_or(first.len());
+    let head = first[..open].trim_end_matches([' ', ',']);
+    Some(if head.is_empty() || lines.next().is_none() { first.clone() } else { head.to_owned() })
+}
+
 /// Emoji and other symbols, with their joiners and variation selectors.
 fn is_picture(letter: char) -> bool {
     matches!(letter, '\u{200d}' | '\u{2300}'..='\u{2bff}' | '\u{fe0f}' | '\u{fffd}' | '\u{1f000}'..='\u{1faff}')

@@ -27,6 +27,27 @@ pub(super) fn flowcharts(text: &str) -> impl Iterator<Item = Located<'_>> {
     stretches.filter_map(move |(start, end)| flowchart(&text[..end], start))
 }
 
+/// A flowchart that has no fence, and follows other text. It ends before the next paragraph.
+pub(super) fn in_prose(text: &str) -> Option<Located<'_>> {
+    let is_header = |line: &str| line.split_whitespace().count() == 2 && after_header(bare(line)).is_some();
+    let start = text.split_inclusive('\n').take_while(|line| !is_header(line)).map(str::len).sum();
+    let found = flowchart(text, start)?;
+    let (mut end, mut follows_gap) = (0, false);
+    for line in found.body.split_inclusive('\n') {
+        if is_fence(line) || follows_gap && is_sentence(line) {
+            break;
+        }
+        (end, follows_gap) = (end + line.len(), end > 0 && line.trim().is_empty());
+    }
+    Some(Located { body: &found.body[..end], ..found })
+}
+
+/// No statement begins with a capitalized word and a second one.
+fn is_sentence(line: &str) -> bool {
+    let is_word = |word: &&str| word.chars().all(|letter| letter.is_alphabetic() || ",.:".contains(letter));
+    line.starts_with(char::is_uppercase) && line.split_whitespace().take(2).filter(is_word).count() == 2
+}
+
 fn bare(line: &str) -> &str {
     line.trim_start_matches('\u{feff}').trim_start()
 }

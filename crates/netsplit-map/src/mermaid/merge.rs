@@ -129,7 +129,7 @@ impl Draft {
     }
 
     fn merge_copy(&mut self, gone: usize, kept: usize, is_shard: bool) {
-        let is_read = self.sources(gone).any(|at| self.kind(at) != Kind::Database);
+        let is_read = self.says(gone, "read") || self.sources(gone).any(|at| self.kind(at) != Kind::Database);
         let (more, part) = (self.pieces[gone].part.clone(), &mut self.pieces[kept].part);
         match part.kind {
             kind if kind != more.kind => {}
@@ -138,19 +138,13 @@ impl Draft {
                     (part.shards.saturating_add(more.shards), part.replicas.max(more.replicas));
                 part.read_replicas |= more.read_replicas;
             }
-            Kind::Database => {
+            kind => {
                 // The boxes now say how many there are.
-                let drawn = |part: &Part| {
-                    if part.assumed.iter().any(|it| it == "replicas") { 1 } else { part.replicas }
-                };
-                part.replicas = drawn(part).saturating_add(drawn(&more)).min(9);
-                part.assumed.retain(|setting| setting != "replicas");
-                part.read_replicas |= is_read;
+                let drawn = |part: &Part| if part.is_size_assumed() { 1 } else { part.copies() };
+                part.set_copies(drawn(part).saturating_add(drawn(&more)));
+                part.assume_size(false);
+                part.read_replicas |= is_read && kind == Kind::Database;
             }
-            kind if kind.settings().contains(&"instances") => {
-                part.instances = part.instances.saturating_add(more.instances);
-            }
-            _ => {}
         }
         self.merge(gone, kept);
     }

@@ -5,7 +5,8 @@
 //! | finding the diagram in a text | `locate.rs` |
 //! | its syntax: boxes and arrows | `syntax.rs`, `chart.rs`, `label.rs` |
 //! | a first draft, by the words of each box | `draft.rs`, `guess.rs`, `words.rs` |
-//! | the passes over it, and what they share | `kinds.rs`, `merge.rs`, `arrows.rs`, `routers.rs`, `implied.rs`; `steps.rs` |
+//! | the passes over it, and what they share | `prose.rs`, `kinds.rs`, `merge.rs`, `arrows.rs`, `routers.rs`, `implied.rs`; `steps.rs` |
+//! | what a chart leaves open: which arrows a request needs, and how many machines a box is | `choices.rs`, `machines.rs` |
 //! | the map, its settings, and how it was read | `finish.rs`, `defaults.rs`, `reading.rs` |
 //! | writing a flowchart, and reading back the settings in its comments | `write.rs`, `saved.rs` |
 //!
@@ -13,6 +14,7 @@
 
 mod arrows;
 mod chart;
+mod choices;
 mod defaults;
 mod draft;
 mod finish;
@@ -21,7 +23,9 @@ mod implied;
 mod kinds;
 mod label;
 mod locate;
+mod machines;
 mod merge;
+mod prose;
 mod reading;
 mod routers;
 mod saved;
@@ -34,7 +38,7 @@ use netsplit_words::say;
 
 use crate::{Map, Problem};
 use draft::Draft;
-pub use reading::{Corrections, Reading, Subject};
+pub use reading::{CONFIRMED, Corrections, Reading, Subject};
 pub use write::export;
 
 /// The longest text, in megabytes.
@@ -44,6 +48,8 @@ const REMARKS: usize = 200;
 
 /// In this order, since each relies on those before it. They change nothing in an export that was not edited.
 const PASSES: &[fn(&mut Draft)] = &[
+    Draft::drop_notes,
+    Draft::dissolve_decisions,
     Draft::drop_bystanders,
     Draft::follow_requests,
     Draft::revise_ends,
@@ -54,12 +60,15 @@ const PASSES: &[fn(&mut Draft)] = &[
     Draft::revise_caches,
     Draft::break_cycles,
     Draft::revise_routers,
+    Draft::ask_about_calls,
     Draft::split_guarded_gateways,
     Draft::add_gateways,
     Draft::add_users,
     Draft::add_other_users,
     Draft::add_services,
     Draft::drop_idle,
+    Draft::doubt_ends,
+    Draft::ask_about_machines,
     Draft::separate_reads_from_writes,
     Draft::widen_unused_links,
 ];
@@ -97,6 +106,11 @@ pub fn is_flowchart(text: &str) -> bool {
     locate::flowcharts(text).next().is_some()
 }
 
+/// Whether a flowchart stands between the paragraphs of a text, without a fence.
+pub fn has_unfenced_flowchart(text: &str) -> bool {
+    locate::in_prose(text).is_some()
+}
+
 /// Reads the first flowchart of a text.
 pub fn import(text: &str) -> Result<Imported, Problem> {
     import_with(text, &Corrections::new())
@@ -109,7 +123,7 @@ pub fn import_with(text: &str, corrections: &Corrections) -> Result<Imported, Pr
         return Err(Problem::of_map(text));
     }
     let mut found = locate::flowcharts(text);
-    let Some(first) = found.next() else {
+    let Some(first) = found.next().or_else(|| locate::in_prose(text)) else {
         return Err(Problem::of_map(say!("there is no flowchart; begin it with the line `flowchart LR`")));
     };
     let line = text[..first.start].matches('\n').count() + 1;

@@ -4,19 +4,28 @@ use std::collections::BTreeMap;
 
 use netsplit_words::say;
 
-use crate::Kind;
+use crate::{Choice, Kind, Part};
 
-/// A box or an arrow, by its position in the flowchart.
+/// What can be read in several ways. Boxes and arrows are known by their position in the flowchart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Subject {
     /// A box.
     Box(usize),
     /// An arrow.
     Arrow(usize),
+    /// Which of a box's arrows a request needs.
+    Calls(usize),
+    /// How many machines a box is.
+    Machines(usize),
+    /// The same for all boxes whose labels do not say.
+    Uncounted,
 }
 
 /// For some boxes and arrows, a position in their [choices](Subject::choices).
 pub type Corrections = BTreeMap<Subject, usize>;
+
+/// In place of a choice: the guess is right. Choosing its kind would stop the passes that have led to that guess.
+pub const CONFIRMED: usize = usize::MAX;
 
 /// How one box or arrow was read.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,6 +36,8 @@ pub struct Reading {
     pub title: String,
     /// A position in the subject's choices.
     pub chosen: usize,
+    /// For a box that runs on servers, a second subject and its choice: how many machines it is.
+    pub machines: Option<(Subject, usize)>,
     /// Why, and with which settings; may be empty.
     pub note: String,
     /// Whether another reading is likely too.
@@ -46,10 +57,12 @@ pub(super) enum Role {
     Within,
     Skipped,
     Optional,
+    OneOf,
+    AnyOf,
 }
 
 impl Role {
-    pub(super) const ALL: [Self; 8] = [
+    pub(super) const ALL: [Self; 10] = [
         Self::Call,
         Self::Reads,
         Self::Writes,
@@ -58,6 +71,8 @@ impl Role {
         Self::Within,
         Self::Skipped,
         Self::Optional,
+        Self::OneOf,
+        Self::AnyOf,
     ];
 
     fn title(self) -> &'static str {
@@ -66,10 +81,40 @@ impl Role {
             Self::Reads => say!("reads only"),
             Self::Writes => say!("writes only"),
             Self::Optional => say!("requests that may fail"),
+            Self::OneOf => say!("one of several"),
+            Self::AnyOf => say!("the first that works"),
             Self::Reversed => say!("the other way"),
             Self::BothWays => say!("publishes and consumes"),
             Self::Within => say!("within one part"),
             Self::Skipped => say!("left out"),
+        }
+    }
+}
+
+/// What a box runs on.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Machines {
+    One,
+    Several,
+    Managed,
+}
+
+impl Machines {
+    pub(super) const ALL: [Self; 3] = [Self::One, Self::Several, Self::Managed];
+
+    pub(super) fn of(part: &Part) -> Self {
+        match part.copies() {
+            _ if part.managed => Self::Managed,
+            1 => Self::One,
+            _ => Self::Several,
+        }
+    }
+
+    fn title(self) -> &'static str {
+        match self {
+            Self::One => say!("one machine"),
+            Self::Several => say!("several machines"),
+            Self::Managed => say!("managed"),
         }
     }
 }
@@ -80,6 +125,8 @@ impl Subject {
         match self {
             Self::Box(_) => Kind::ALL.into_iter().map(Kind::title).chain([Role::Skipped.title()]).collect(),
             Self::Arrow(_) => Role::ALL.map(Role::title).to_vec(),
+            Self::Calls(_) => Choice::ALL.map(Choice::title).to_vec(),
+            Self::Machines(_) | Self::Uncounted => Machines::ALL.map(Machines::title).to_vec(),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Decides where a request takes one of a box's arrows, and where all of them.
+//! Gateways and balancers: what they check, and which requests each of their routes gets.
 
 use std::collections::BTreeSet;
 
@@ -6,13 +6,9 @@ use netsplit_words::say;
 
 use super::chart::Meaning;
 use super::draft::{Draft, Origin};
-use super::guess::{FILES, FRONTENDS, IDENTITY};
+use super::guess::{FILES, IDENTITY};
 use super::reading::{Role, Subject};
 use crate::{Kind, Requests};
-
-/// Words of parts that stand in for each other.
-const SITES: &str =
-    "region zone az datacenter dc east west blue green canary primary secondary standby backup";
 
 impl Draft {
     /// A gateway that checks each request, or keeps data, is a service with a gateway behind it.
@@ -32,7 +28,7 @@ impl Draft {
         }
     }
 
-    fn is_guard(&self, gateway: usize, at: usize) -> bool {
+    pub(super) fn is_guard(&self, gateway: usize, at: usize) -> bool {
         if self.kind(at) == Kind::Database {
             return !self.says(at, FILES) && self.depends_on(at, gateway);
         }
@@ -42,7 +38,7 @@ impl Draft {
             && self.targets(at).all(|to| self.is_store(to))
     }
 
-    /// By whether a request needs one of the parts that are called, any of them, or all.
+    /// A box that passes requests on needs a service behind it.
     pub(super) fn revise_routers(&mut self) {
         for at in self.guesses() {
             let (subject, targets) = (Subject::Box(at), BTreeSet::from_iter(self.targets(at)));
@@ -50,7 +46,6 @@ impl Draft {
                 .iter()
                 .filter(|to| !self.is_store(**to) && !self.kind(**to).is_asynchronous())
                 .count();
-            let are_sites = services > 1 && targets.iter().all(|to| self.says(*to, SITES));
             match self.kind(at) {
                 Kind::Balancer | Kind::Gateway if targets.iter().all(|to| self.is_store(*to)) => {
                     self.revise(at, Kind::Service);
@@ -66,46 +61,9 @@ impl Draft {
                     self.revise(at, Kind::Service);
                     self.note(subject, say!("nothing is drawn behind it, so it answers by itself"));
                 }
-                Kind::Balancer | Kind::Gateway
-                    if are_sites || services > 1 && self.kind(at) == Kind::Balancer =>
-                {
-                    self.revise(at, if are_sites { Kind::Balancer } else { Kind::Gateway });
-                    self.doubt(subject, say!("behind a load balancer, parts stand in for each other; behind a gateway, each is a route"));
-                }
-                Kind::Gateway
-                    if targets.len() > 1
-                        && targets.iter().any(|to| self.is_store(*to) || self.says(*to, IDENTITY)) =>
-                {
-                    self.doubt(
-                        subject,
-                        say!("a service makes all its calls for each request, a gateway one"),
-                    );
-                }
-                Kind::Service if services > 1 && self.is_first_tier(at) => {
-                    let has_pages = self.says(at, FRONTENDS) && !self.says(at, "bff");
-                    if services == targets.len() && (has_pages || self.is_facade(at)) {
-                        self.revise(at, Kind::Gateway);
-                    }
-                    self.doubt(
-                        subject,
-                        say!("a service makes all its calls for each request, a gateway one"),
-                    );
-                }
                 _ => {}
             }
         }
-    }
-
-    fn is_first_tier(&self, at: usize) -> bool {
-        self.sources(at).all(|from| {
-            !self.kind(from).is_broker() && (!self.kind(from).is_service() || self.says(from, FRONTENDS))
-        })
-    }
-
-    /// Whether a service is the front of an application whose modules have the data.
-    fn is_facade(&self, at: usize) -> bool {
-        let modules = self.targets(at).filter(|to| self.targets(*to).any(|store| self.is_store(store)));
-        self.says(at, "api backend server bff routes") && modules.count() > 1
     }
 
     /// A CDN would ask all its origins for each miss.
@@ -122,9 +80,7 @@ impl Draft {
     }
 
     fn add_gateway(&mut self, caller: usize, routes: &BTreeSet<usize>) {
-        let gateway = self.add(&format!("{} routes", self.name(caller)), Kind::Gateway);
-        // Both stand for the same box, so neither may be less redundant.
-        self.pieces[gateway].part.instances = self.pieces[caller].part.instances;
+        let gateway = self.add_piece_of(caller, "routes", Kind::Gateway);
         self.move_links(caller, gateway, routes);
         self.link(caller, gateway);
         self.note(

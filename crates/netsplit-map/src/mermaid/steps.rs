@@ -6,7 +6,7 @@ use super::chart::{Arrow, Meaning};
 use super::draft::{Draft, Link, Origin};
 use super::guess;
 use super::reading::{Role, Subject};
-use crate::{Kind, Requests};
+use crate::{Choice, Kind, Requests};
 
 impl Draft {
     pub(super) fn kind(&self, at: usize) -> Kind {
@@ -90,16 +90,24 @@ impl Draft {
     /// Gives a part another kind.
     pub(super) fn revise(&mut self, at: usize, kind: Kind) {
         let piece = &mut self.pieces[at];
-        let instances = piece.part.instances;
+        let drawn = (!piece.part.is_size_assumed()).then(|| piece.part.copies()).filter(|copies| *copies > 1);
         piece.part = guess::part(&piece.part.name, kind, &piece.words);
-        if kind.settings().contains(&"instances") {
-            piece.part.instances = piece.part.instances.max(instances);
+        if let Some(copies) = drawn {
+            piece.part.set_copies(copies);
+            piece.part.assume_size(false);
         }
     }
 
     pub(super) fn link(&mut self, from: usize, to: usize) {
         let arrow = Arrow { from, to, ..Arrow::default() };
-        self.links.push(Link { arrow, drawn: None, on: Requests::All, is_given: true, saved: None });
+        self.links.push(Link {
+            arrow,
+            drawn: None,
+            on: Requests::All,
+            choice: Choice::All,
+            is_given: true,
+            saved: None,
+        });
     }
 
     /// Adds what a link becomes in this role.
@@ -111,6 +119,8 @@ impl Draft {
             Role::Call | Role::Within | Role::Optional => self.links.push(link),
             Role::Reads => self.links.push(Link { on: Requests::Reads, ..link }),
             Role::Writes => self.links.push(Link { on: Requests::Writes, ..link }),
+            Role::OneOf => self.links.push(Link { choice: Choice::OneOf, ..link }),
+            Role::AnyOf => self.links.push(Link { choice: Choice::AnyOf, ..link }),
             Role::Reversed => self.links.push(reversed),
             Role::BothWays => self.links.extend([link, reversed]),
             Role::Skipped => {}

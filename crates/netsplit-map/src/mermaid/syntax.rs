@@ -128,7 +128,10 @@ impl<'a> Parser<'a> {
         if self.rest.is_empty() || self.rest.starts_with(['\n', ';']) || self.rest.starts_with("%%") {
             return Ok(());
         }
-        Err(say!("an arrow such as `-->` is missing before `{found}`", found = self.found()))
+        Err(say!(
+            "an arrow such as `-->` is missing before `{found}`; add it, or keep only the flowchart",
+            found = self.found()
+        ))
     }
 
     fn nodes(&mut self) -> Result<Vec<usize>, String> {
@@ -236,8 +239,11 @@ impl<'a> Parser<'a> {
         let shaft = self.take_while(is_shaft);
         let mut label = "";
         if !self.head() && shaft.len() == 2 {
-            label = self.until(if shaft == "-." { ".-" } else { shaft })?;
-            if label.contains('\n') && !label.contains('"') {
+            self.spaces();
+            let quoted = if self.eat("\"") { Some(self.until("\"")?) } else { None };
+            let plain = self.until(if shaft == "-." { ".-" } else { shaft })?;
+            label = quoted.unwrap_or(plain);
+            if plain.contains('\n') && !plain.contains('"') && quoted.is_none() {
                 return Err(unclosed("-->"));
             }
             self.take_while(is_shaft);
@@ -252,8 +258,11 @@ impl<'a> Parser<'a> {
             has_two_heads,
             is_dotted: shaft.contains('.'),
             meaning: guess::meaning(label),
+            label: (!label.is_empty()).then_some(self.chart.labels.len()),
+            share: guess::share(label),
             ..Arrow::default()
         };
+        self.chart.labels.extend(arrow.label.map(|_| label));
         Ok(Some((arrow, !shaft.starts_with('~'))))
     }
 

@@ -6,6 +6,8 @@ use proptest::{collection, sample};
 use super::{Corrections, Subject, export, import, import_with, is_flowchart};
 use crate::{Kind, Map, Part, Replication, Requests};
 
+mod questions;
+
 /// The calls of a diagram's map: `a>b b>c`.
 fn calls(body: &str) -> String {
     let map = import(&format!("graph TD\n{body}")).expect("it is valid").map;
@@ -78,10 +80,13 @@ fn guards_dead_ends_and_unequal_copies_are_doubtful() {
         ("user --> api -.-> mail", "api → mail"),
         ("user --> api --> db; worker --> db", "worker"),
         ("user --> api --> proxy", "proxy"),
+        ("user --> api -.-> db", "api → db"),
+        ("user --> api --> tasks --> worker", "tasks → worker"),
+        ("user --> api --> cache", "cache"),
         ("user --> lb --> server1 & server2; server1 --> db", "server1"),
     ] {
         let readings = import(&format!("graph TD\n{body}")).expect("it is valid").readings;
-        assert_eq!((readings[0].title.as_str(), readings[0].is_doubtful), (title, true), "{body}");
+        assert!(readings.iter().any(|it| it.title == title && it.is_doubtful), "{body}");
     }
 }
 
@@ -206,15 +211,15 @@ fn standbys_and_clusters_are_redundant() {
 fn doubtful_readings_come_first_and_can_be_corrected() {
     let text = "graph TD\nuser --> lb --> one & other";
     let readings = import(text).expect("it is valid").readings;
-    assert_eq!((readings.len(), &*readings[0].title, readings[0].is_doubtful), (7, "lb", true));
+    assert_eq!((readings.len(), &*readings[1].title, readings[1].is_doubtful), (9, "lb → one, other", true));
     let choose = |subject: Subject, wanted| {
         (subject, subject.choices().iter().position(|it| *it == wanted).expect(wanted))
     };
-    let corrections = [choose(readings[0].subject, "load balancer"), choose(Subject::Arrow(2), "reads only")];
+    let corrections = [choose(Subject::Box(1), "load balancer"), choose(Subject::Arrow(2), "reads only")];
     let corrected = import_with(text, &corrections.into()).expect("it is valid");
     let balancer = &corrected.map.parts[1];
     assert_eq!(
-        (balancer.kind, balancer.calls[1].on, corrected.readings[0].is_doubtful),
+        (balancer.kind, balancer.calls[1].on, corrected.readings[1].is_doubtful),
         (Kind::Balancer, Requests::Reads, false)
     );
 }
@@ -289,14 +294,14 @@ proptest! {
 
     #[test]
     fn any_arrows_between_any_kinds_run(
-        arrows in collection::vec((0..16_usize, 0..16_usize), 0..25),
-        corrected in collection::vec((any::<bool>(), 1..16_usize, 0..14_usize), 0..4),
+        arrows in collection::vec((0..17_usize, 0..17_usize), 0..25),
+        corrected in collection::vec((0..5_usize, 1..16_usize, 0..14_usize), 0..6),
     ) {
         let ids: Vec<&str> =
-            "api user browser lb gw bus limiter cache cdn db db2 queue worker journal journal2 projection".split(' ').collect();
+            "api user browser lb gw bus limiter cache cdn db db2 queue worker journal journal2 projection d{ok?}".split(' ').collect();
         let body: String = arrows.iter().map(|(from, to)| format!("{} --> {}\n", ids[*from], ids[*to])).collect();
-        let subject = |is_box, at| if is_box { Subject::Box(at) } else { Subject::Arrow(at) };
-        let corrections = Corrections::from_iter(corrected.into_iter().map(|(is_box, at, it)| (subject(is_box, at), it)));
+        let subjects = [Subject::Box, Subject::Arrow, Subject::Calls, Subject::Machines, |_| Subject::Uncounted];
+        let corrections = Corrections::from_iter(corrected.into_iter().map(|(kind, at, it)| (subjects[kind](at), it)));
         let map = import_with(&format!("graph TD\napi\n{body}"), &corrections).expect("everything can be repaired").map;
         prop_assert_eq!(import(&export(&map)).map(|imported| imported.map), Ok(map));
     }

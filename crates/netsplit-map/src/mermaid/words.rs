@@ -46,14 +46,45 @@ impl Words {
         self.last(list).is_some()
     }
 
-    /// The number before one of these nouns, unless it numbers the box, as in "shard 2 + replicas".
+    pub(super) fn first(&self) -> Option<&str> {
+        self.0.first().map(String::as_str)
+    }
+
+    /// The number that counts one of these nouns: "3 nodes", "6 web servers", "replicas: 5".
     pub(super) fn count(&self, nouns: &str) -> Option<u16> {
-        let (number, before) = self.0[..self.last(nouns)?].split_last()?;
-        if before.last().is_some_and(|word| ["shard", "node", "region", "partition"].contains(&word.as_str()))
-        {
-            return None;
+        let mut places = (0..self.0.len()).rev().filter(|at| Self(self.0[*at..=*at].to_vec()).has(nouns));
+        places.find_map(|at| self.count_of(at))
+    }
+
+    /// A number that counts anything.
+    pub(super) fn any_count(&self) -> Option<u16> {
+        let counts = |at: usize| self.number(at.checked_sub(1)?).filter(|_| self.is_plural(at));
+        self.times().or_else(|| (0..self.0.len()).find_map(counts))
+    }
+
+    fn count_of(&self, noun: usize) -> Option<u16> {
+        let before = |gap: usize| self.number(noun.checked_sub(gap)?);
+        if !self.is_plural(noun) {
+            // A larger number is a version, as in "Postgres 15 server".
+            return before(1).filter(|count| *count < 10);
         }
-        number.parse().ok().filter(|count| (1..=MOST_SERVERS as u16).contains(count))
+        // Of a range, only its lower end is certain.
+        let next_to_it = before(1).map(|count| before(2).map_or(count, |least| least.min(count)));
+        let further = |gap| before(gap).filter(|count| gap == noun || gap == 2 && *count < 5);
+        next_to_it
+            .or_else(|| (2..=3).find_map(further))
+            .or_else(|| self.number(noun + 1).filter(|count| *count < 80))
+    }
+
+    fn is_plural(&self, at: usize) -> bool {
+        self.0[at].len() > 2 && self.0[at].ends_with('s')
+    }
+
+    /// The word at this position as a count, unless it numbers the box, as in "shard 2 + replicas".
+    fn number(&self, at: usize) -> Option<u16> {
+        let count = self.0.get(at)?.parse().ok().filter(|count| (1..=MOST_SERVERS as u16).contains(count));
+        let is_ordinal = |word: &String| ["shard", "node", "region", "partition"].contains(&word.as_str());
+        count.filter(|_| !self.0[..at].last().is_some_and(is_ordinal))
     }
 
     /// The number in "x3", "3x" or "x 3".

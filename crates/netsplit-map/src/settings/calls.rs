@@ -103,6 +103,18 @@ pub(super) const CALL: &[Setting] = &[
         word!("The request succeeds even if this call fails."),
     ),
     common(
+        "choice",
+        Control::Choice(&[
+            ("all", word!("no alternative")),
+            ("one_of", word!("one of several")),
+            ("any_of", word!("the first that works")),
+        ]),
+        word!("Alternatives"),
+        word!(
+            "Of the calls with the same choice, a request takes one by their shares, or tries them in order."
+        ),
+    ),
+    common(
         "fresh_reads",
         Control::Switch,
         word!("Check that reads are fresh"),

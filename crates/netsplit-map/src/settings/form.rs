@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use super::calls::{BUDGETS, CALL, SHARE};
 use super::parts::PART;
 use super::{Control, Setting, named};
+use crate::critique::OPEN_CALLS;
 use crate::{Call, Part, Problem};
 
 /// One line of a form.
@@ -140,7 +141,8 @@ impl Part {
     pub fn fill(&mut self, field: &Field, text: &str) -> Result<(), Problem> {
         let (name, kind) = (self.name.clone(), self.kind);
         let value = field.read(text).map_err(|text| Problem::of_part(&name, text))?;
-        self.assumed.retain(|assumed| *assumed != field.name());
+        let answered = if field.setting.name == "choice" { OPEN_CALLS.to_owned() } else { field.name() };
+        self.assumed.retain(|assumed| *assumed != answered);
         let Some(to) = &field.call else {
             let (setting, value) = field.change(value, |setting| self.get(setting));
             return self.set(setting, value);

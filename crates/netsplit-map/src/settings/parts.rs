@@ -12,6 +12,18 @@ pub(super) const PART: &[Setting] = &[
         word!("Instances"),
         word!("The number of servers that run this part."),
     ),
+    common(
+        "managed",
+        Control::Switch,
+        word!("Managed"),
+        word!("A provider replaces its servers, so a review tries only the outage of the whole part."),
+    ),
+    rare(
+        "discovery",
+        Control::Switch,
+        word!("Service discovery"),
+        word!("Its callers move to a live instance, as with DNS or a floating address."),
+    ),
     rare(
         "running",
         Control::OptionalCount,
@@ -127,7 +139,12 @@ pub(super) const PART: &[Setting] = &[
         word!("Shards"),
         word!("The keys are divided among this many groups of servers."),
     ),
-    common("replicas", Control::Count, word!("Replicas"), word!("The number of servers in each shard.")),
+    common(
+        "replicas",
+        Control::Count,
+        word!("Replicas"),
+        word!("The number of servers that hold the same data."),
+    ),
     rare(
         "sharding",
         Control::Choice(&[

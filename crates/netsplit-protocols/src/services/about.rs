@@ -13,7 +13,7 @@ messages! { Message, 256 bytes;
     ERROR: Message::Reply { .. } => "error", "error", '✕', Contend;
     FILL: Message::Fill(..) => "cache fill", "fill", 'f', Info;
     HEALTH: Message::Probe | Message::Alive => "health check", "health", 'h', Plain;
-    REPLICATION: Message::Replication(_) | Message::Fetch(_) | Message::Events(_)
+    REPLICATION: Message::Replication(_) | Message::Fetch(_) | Message::Events(_) | Message::Mirror(_)
         => "replication", "copy", 'c', Plain;
     CLUSTER: Message::Raft(_) | Message::Quorum(_) => "cluster message", "cluster", 'm', Lead;
 }
@@ -67,6 +67,9 @@ rules! {
     violation OVER_THE_RATE: "{node} admitted more requests than its rate and burst allow.";
     violation STALE_READ: "Request {n} read that {key} is {value}, although a later write had been acknowledged.";
     violation CLUSTER_BROKEN: "{text}, which violates “{text}”.";
+    routine JOB_ACCEPTED: "{node} acknowledges the job for order {int}.";
+    routine JOB_RELEASED: "{node} tells the other replicas to drop the job for order {int}.";
+    notable REPLICA_SILENT: "{node} no longer hears from {node}, whose jobs pass to the next replica.";
 }
 
 roles! {
@@ -83,6 +86,7 @@ roles! {
 timers! {
     AGENDA: "work timer", on_stage: false, reset_by: [];
     CLIENT_TIMEOUT: "client timeout", on_stage: true, reset_by: [kind::ANSWER, kind::ERROR];
+    HEAD_START: "wait for the preferred instance", on_stage: false, reset_by: [];
 }
 
 properties! {

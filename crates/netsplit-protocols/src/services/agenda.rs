@@ -48,6 +48,9 @@ pub(super) enum Routine {
     Autoscale(u8),
     Replicate,
     PollLog,
+    Discover,
+    /// Between the replicas of a broker.
+    Gossip,
 }
 
 /// Identifies a task. Tasks of one instant run in the order in which they were added.

@@ -115,14 +115,17 @@ impl Instance {
     ) -> Option<(u8, NodeId)> {
         let (config, settings, now) = (ctx.config, self.settings(ctx.config), self.agenda.now());
         let call = |backend: &Backend| &settings.calls[usize::from(backend.edge)];
-        let takes = |backend: &&Backend| {
+        // Of a cache, the instance that owns the key. Idempotency keys are dealt with below.
+        let owns = |backend: &Backend| {
             let (part, target) = self.target(backend.edge, config);
-            // Of a cache, only the instance that owns the key. Idempotency keys are dealt with below.
-            let owner =
-                (!target.charges).then(|| owner(config, part, target, request, call(backend))).flatten();
+            target.charges
+                || owner(config, part, target, request, call(backend)).is_none_or(|it| it == backend.number)
+        };
+        let takes = |backend: &&Backend| {
+            let target = self.target(backend.edge, config).1;
             (settings.kind == Kind::Balancer || backend.edge == edge)
                 && applies(call(backend), target, &request.operation)
-                && owner.is_none_or(|owner| owner == backend.number)
+                && (target.discovery || owns(backend))
         };
         let mut choices: Vec<Backend> = self.backends_in_use(config).filter(takes).copied().collect();
         if choices.is_empty() {
@@ -141,11 +144,9 @@ impl Instance {
         prefer(&mut choices, |backend| settings.health_check.is_none() || backend.is_healthy());
         prefer(&mut choices, is_closed);
         prefer(&mut choices, |backend| Some(backend.id) != previous);
+        prefer(&mut choices, owns);
         if request.route.is_some() {
-            let weights = config.routes.weights(self.part.into(), request.operation.is_read(), request.route);
-            // A call without any gateway behind it serves every route.
-            let all = config.routes.weights(self.part.into(), request.operation.is_read(), None);
-            let serves = Vec::from_iter(weights.zip(all).map(|(own, all)| own > 0 || all == 0));
+            let serves = config.routes.allowed(self.part.into(), request.operation.is_read(), request.route);
             prefer(&mut choices, |backend| serves[usize::from(backend.edge)]);
         }
 
@@ -184,6 +185,7 @@ impl Instance {
     pub(super) fn on_alive(&mut self, from: NodeId, ctx: &mut Context<'_>) {
         for edge in &mut self.calls.edges {
             edge.ejected.remove(&from);
+            edge.unanswered.remove(&from);
         }
         let Some(backend) = self.balancer.backend(from) else { return };
         if !backend.is_healthy() {

@@ -1,6 +1,6 @@
 //! A call and its attempts: timeouts, deadlines, retries, hedging and connection pools.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use netsplit_map::{Call, Replication};
 use netsplit_sim::encode::Encode;
@@ -53,6 +53,9 @@ pub(super) struct Edge {
     /// The instances that are avoided, each with the time of its last health check.
     #[encode(unless_default)]
     pub(super) ejected: BTreeMap<NodeId, SimTime>,
+    /// The instances that have not answered the last check of service discovery.
+    #[encode(unless_default)]
+    pub(super) unanswered: BTreeSet<NodeId>,
 }
 
 #[derive(Clone, Copy, Debug, Encode, Footprint)]
@@ -211,8 +214,8 @@ impl Instance {
                 Request { time_left: request.time_left.map(|_| ends.since(self.agenda.now())), ..request };
             match self.target(edge, ctx.config).1.replication {
                 Replication::Async => ctx.send(to, Message::Request(request)),
-                Replication::Raft => self.ask_cluster::<Raft>(to, &request, ctx),
-                Replication::Quorum => self.ask_cluster::<QuorumReplication>(to, &request, ctx),
+                Replication::Raft => self.ask_cluster::<Raft>(edge, to, &request, ctx),
+                Replication::Quorum => self.ask_cluster::<QuorumReplication>(edge, to, &request, ctx),
             }
         }
     }

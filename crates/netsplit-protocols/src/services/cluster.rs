@@ -214,7 +214,13 @@ impl Instance {
     }
 
     /// Sends an attempt to the shard of the server `to`. If all clients are busy, the attempt times out.
-    pub(super) fn ask_cluster<Q: Hosted>(&mut self, to: NodeId, request: &Request, ctx: &mut Context<'_>) {
+    pub(super) fn ask_cluster<Q: Hosted>(
+        &mut self,
+        edge: u8,
+        to: NodeId,
+        request: &Request,
+        ctx: &mut Context<'_>,
+    ) {
         let members = ctx.config.shard_of(to).0;
         let is_idle = |connection: &Connection<Q::Client>| {
             connection.shard == members[0] && connection.attempt.is_none()
@@ -224,8 +230,13 @@ impl Instance {
         let guests = Q::guests(self);
         guests.connections[number].attempt = Some(request.attempt);
         guests.attempts.insert(request.attempt, number as u16);
-        let via = Q::NEEDS_SERVER
-            .then(|| NodeId::server(ctx.draw(purpose::ROUTE).below(members.len() as u64) as u16));
+        let via = Q::NEEDS_SERVER.then(|| {
+            let mut server = members[ctx.draw(purpose::ROUTE).below(members.len() as u64) as usize];
+            if self.target(edge, ctx.config).1.discovery {
+                server = self.unless_ejected(edge, server, members, ctx);
+            }
+            NodeId::server(ctx.config.shard_of(server).1)
+        });
         self.with_client::<Q>(number as u16, ctx, |client, ctx| {
             client.on_request(request.operation, via, ctx);
         });

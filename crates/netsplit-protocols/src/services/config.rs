@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use netsplit_map::{Call, Kind, Map, Part, Replication, Routes};
+use netsplit_map::{Call, Choice, Kind, Map, Part, Replication, Routes};
 use netsplit_sim::describe::graph::Graph;
 use netsplit_sim::describe::{BadSetting, Settings};
 use netsplit_sim::id::{NodeId, Topology};
@@ -147,7 +147,7 @@ impl Wiring {
 }
 
 /// Two parts that charge are rivals unless one request is meant to reach both, as with a payment service and its
-/// provider. So only a retry or a redelivery takes an order to both.
+/// provider. So only a retry, a fallback or a redelivery takes an order to both.
 fn rivals(map: &Map) -> Vec<Vec<usize>> {
     let all = 0..map.parts.len();
     let charges = |at: &usize| {
@@ -157,11 +157,12 @@ fn rivals(map: &Map) -> Vec<Vec<usize>> {
     let reached = Vec::from_iter(all.clone().map(|at| &map.reach(at) & &charging));
     let mut together = BTreeSet::new();
     for at in all.clone().filter(|at| !map.parts[*at].kind.chooses_one()) {
-        let mut earlier = BTreeSet::from([at]);
-        for (_, target) in map.calls(at) {
-            together
-                .extend(earlier.iter().flat_map(|one| reached[target].iter().map(|other| (*one, *other))));
-            earlier.extend(&reached[target]);
+        let mut earlier = BTreeSet::from([(Choice::All, at)]);
+        for (call, target) in map.calls(at) {
+            let beside =
+                earlier.iter().filter(|(choice, _)| *choice == Choice::All || *choice != call.choice);
+            together.extend(beside.flat_map(|(_, one)| reached[target].iter().map(|other| (*one, *other))));
+            earlier.extend(reached[target].iter().map(|part| (call.choice, *part)));
         }
     }
     let are_rivals =

@@ -13,6 +13,7 @@ use netsplit_sim::protocol;
 use super::database::{Table, TableWrite};
 use super::log::Projection;
 use super::message::Request;
+use super::mirror::Copies;
 use super::order_set::OrderSet;
 use crate::kit::cow_vec::CowVec;
 use crate::{quorum_replication, raft};
@@ -35,6 +36,19 @@ pub struct Disk {
     pub(super) snapshot: Rc<Projection>,
     raft: raft::Disk,
     quorum: quorum_replication::Kept,
+    /// At a replica of a broker, the positions of the jobs that need no further delivery.
+    #[encode(unless_default)]
+    pub(super) finished: OrderSet,
+    /// How many of them it has ended itself.
+    #[encode(unless_default)]
+    pub(super) released: u64,
+}
+
+impl Disk {
+    /// Whether a replica of a broker holds this job, or knows that it is finished.
+    pub(super) fn knows_job(&self, position: u64) -> bool {
+        self.jobs.contains_key(&position) || self.finished.contains(position as i64)
+    }
 }
 
 /// The positions of the jobs for the subscriber along this edge. All jobs of a queue are in the first range.
@@ -62,6 +76,16 @@ pub enum Write {
     Quorum(quorum_replication::Write),
     /// An event, for this many subscribers.
     Publish(Request, u8),
+    /// Jobs at a replica of a broker: of one producer's write, or else from another replica.
+    Store {
+        jobs: Copies,
+        is_own: bool,
+    },
+    /// The end of such a job, here or at another replica.
+    Release {
+        position: u64,
+        is_own: bool,
+    },
 }
 
 impl protocol::Disk for Disk {
@@ -87,6 +111,15 @@ impl protocol::Disk for Disk {
             Write::Dequeue { position, is_dead } => {
                 self.jobs.remove(position);
                 self.dead_letters += u32::from(*is_dead);
+            }
+            Write::Store { jobs, is_own } => {
+                self.jobs.extend(jobs.iter().copied());
+                self.enqueued += u64::from(*is_own);
+            }
+            Write::Release { position, is_own } => {
+                self.jobs.remove(position);
+                self.finished.insert(*position as i64);
+                self.released += u64::from(*is_own);
             }
             Write::Append(key, value) => self.events.push((*key, *value)),
             Write::Snapshot(projection) => self.snapshot = Rc::clone(projection),

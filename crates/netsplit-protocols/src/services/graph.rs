@@ -134,13 +134,32 @@ pub(super) fn series(world: &World<Services>, now: SimTime, id: NodeId) -> Vec<S
     instance.meter.at(now).series(workers(instance.settings(world.config())))
 }
 
+fn job_counts(world: &World<Services>, id: NodeId) -> JobCounts {
+    let (disk, (replicas, number)) = (world.disk(id), world.config().shard_of(id));
+    let dead = u64::from(disk.dead_letters);
+    if replicas.len() == 1 {
+        let waiting = disk.jobs.len() as u64;
+        return JobCounts { finished: disk.enqueued - waiting - dead, waiting, dead };
+    }
+    // A job waits at the first replica that has it, unless any has finished it.
+    let waits_here = |job: &&u64| {
+        replicas[..number.into()].iter().all(|earlier| !world.disk(*earlier).jobs.contains_key(job))
+            && replicas.iter().all(|any| !world.disk(*any).finished.contains(**job as i64))
+    };
+    JobCounts {
+        finished: disk.released - dead,
+        waiting: disk.jobs.keys().filter(waits_here).count() as u64,
+        dead,
+    }
+}
+
 pub(super) fn usage(world: &World<Services>, now: SimTime, id: NodeId) -> Usage {
-    let (config, disk) = (world.config(), world.disk(id));
-    let jobs = config.part(config.part_of(id)).kind.is_broker().then(|| {
-        let (waiting, dead) = (disk.jobs.len() as u64, u64::from(disk.dead_letters));
-        JobCounts { finished: disk.enqueued - waiting - dead, waiting, dead }
-    });
-    let Some((instance, now)) = instance(world, id, now) else { return Usage { jobs, ..Usage::default() } };
+    let config = world.config();
+    let part = config.part(config.part_of(id));
+    let (jobs, has_replicas) = (part.kind.is_broker().then(|| job_counts(world, id)), part.replicas > 1);
+    let Some((instance, now)) = instance(world, id, now) else {
+        return Usage { jobs, has_replicas, ..Usage::default() };
+    };
     let (settings, totals) = (instance.settings(config), instance.meter.at(now).totals);
     let share = |nanos: u64, of: u32| {
         (u128::from(nanos / u64::from(of)) * 1_000_000 / u128::from(now.0.max(1))).min(1_000_000) as u32
@@ -161,6 +180,7 @@ pub(super) fn usage(world: &World<Services>, now: SimTime, id: NodeId) -> Usage 
         waited: totals.queueing,
         dropped,
         jobs,
+        has_replicas,
         queued: u64::from(instance.meter.levels().1)
             + edges.clone().map(|edge| edge.pool_queue.len() as u64).sum::<u64>(),
         uptime: now.0,

@@ -24,6 +24,7 @@ use super::limiter::Bucket;
 use super::log::View;
 use super::message::{Message, Request, Status};
 use super::meter::Meter;
+use super::mirror::{self, Mirror};
 use super::queue::Queue;
 use super::{Context, Services, purpose};
 use crate::quorum_replication::{self, QuorumReplication};
@@ -48,6 +49,8 @@ pub struct Instance {
     pub(super) cache: Cache,
     pub(super) replica: Replica,
     pub(super) queue: Queue,
+    #[encode(unless_default)]
+    pub(super) mirror: Mirror,
     pub(super) view: View,
     pub(super) raft: Guests<raft::Server, raft::Client>,
     pub(super) quorum: Guests<quorum_replication::Server, quorum_replication::Client>,
@@ -72,6 +75,7 @@ impl Server<Services> for Instance {
             cache: Cache::default(),
             replica: Replica::default(),
             queue: Queue::default(),
+            mirror: Mirror::default(),
             view: View::default(),
             raft: Guests::default(),
             quorum: Guests::default(),
@@ -94,6 +98,7 @@ impl Server<Services> for Instance {
             Message::Probe => ctx.send(from, Message::Alive),
             Message::Alive => self.on_alive(from, ctx),
             Message::Replication(message) => self.on_replication(from, message, ctx),
+            Message::Mirror(message) => self.on_mirroring(from, message, ctx),
             Message::Fetch(position) => self.on_fetch(from, position, ctx),
             Message::Events(events) => self.on_events(events, ctx),
             Message::Raft(envelope) => self.on_envelope::<Raft>(from, &envelope, ctx),
@@ -182,6 +187,8 @@ impl Instance {
                 self.start_guest::<QuorumReplication>(ctx);
             }
             Kind::Database => self.start_replica(is_restart, ctx),
+            // Gossip decides which jobs a replica delivers.
+            Kind::Queue | Kind::Topic if settings.replicas > 1 => {}
             Kind::Queue | Kind::Topic => self.start_queue(ctx),
             Kind::View => self.start_view(is_restart, ctx),
             Kind::Users | Kind::Service | Kind::Worker | Kind::Cache | Kind::Cdn | Kind::Log => {}
@@ -204,7 +211,7 @@ impl Instance {
         self.meter.receive();
         let status = match self.settings(ctx.config).kind {
             Kind::Limiter if !self.admit(&request, ctx) => Status::Refused,
-            Kind::Queue | Kind::Topic => self.enqueue(from, request, ctx),
+            Kind::Queue | Kind::Topic => return self.enqueue(from, request, ctx),
             Kind::Log => Self::append(&request, ctx),
             Kind::View => self.view.read(request.operation.key),
             _ => return self.accept(from, request, ctx),
@@ -231,6 +238,8 @@ impl Instance {
                     Routine::Autoscale(call) => self.autoscale(call, ctx),
                     Routine::Replicate => self.replicate(ctx),
                     Routine::PollLog => self.poll_log(ctx),
+                    Routine::Discover => self.discover(ctx),
+                    Routine::Gossip => self.gossip(ctx),
                 }
                 self.schedule(routine, ctx.config);
             }
@@ -239,7 +248,14 @@ impl Instance {
 
     fn start_routines(&mut self, config: &Config) {
         let autoscalers = (0..self.settings(config).calls.len() as u8).map(Routine::Autoscale);
-        let others = [Routine::CheckHealth, Routine::RefreshLoads, Routine::Replicate, Routine::PollLog];
+        let others = [
+            Routine::CheckHealth,
+            Routine::RefreshLoads,
+            Routine::Replicate,
+            Routine::PollLog,
+            Routine::Discover,
+            Routine::Gossip,
+        ];
         others.into_iter().chain(autoscalers).for_each(|routine| self.schedule(routine, config));
     }
 
@@ -256,6 +272,8 @@ impl Instance {
                 Some(settings.lag)
             }
             (Routine::PollLog, Kind::View) => Some(super::log::POLL),
+            (Routine::Discover, _) => self.discovered(config).next().map(|_| super::discovery::TIME_TO_LIVE),
+            (Routine::Gossip, Kind::Queue | Kind::Topic) if settings.replicas > 1 => Some(mirror::ROUND),
             _ => None,
         };
         if let Some(interval) = interval {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_map::{Discipline, Kind, Order, Part, Spread};
+use netsplit_map::{Choice, Discipline, Kind, Order, Part, Spread};
 use netsplit_sim::encode::Encode;
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::history::Value;
@@ -47,9 +47,12 @@ pub(super) struct Job {
     /// Whether it may have changed something.
     has_acted: bool,
     /// Whether a cache had its key.
-    is_hit: bool,
+    pub(super) is_hit: bool,
     /// The cache that did not.
     missed: Option<NodeId>,
+    /// Whether one of the calls that stand in for each other has succeeded.
+    #[encode(unless_default)]
+    pub(super) is_covered: bool,
 }
 
 /// A job goes through its part's calls three times, and makes each in the phase that it belongs to.
@@ -118,6 +121,7 @@ impl Instance {
             has_acted: false,
             is_hit: false,
             missed: None,
+            is_covered: false,
         };
         self.jobs.all.insert(id, job);
         if let Some(workers) = workers {
@@ -219,18 +223,19 @@ impl Instance {
         while let (Some((phase, index)), Status::Done(_)) =
             (Phase::of(job.steps, settings.calls.len()), job.status)
         {
-            if !due.is_empty() && (phase != Phase::Call || settings.order == Order::Sequence || index == 0) {
+            let is_fallback = |call: u8| settings.calls[usize::from(call)].choice == Choice::AnyOf;
+            let is_in_turn = phase != Phase::Call || settings.order == Order::Sequence || index == 0;
+            if due.iter().any(|(earlier, _)| is_in_turn || is_fallback(*earlier) && is_fallback(index)) {
                 break;
             }
             job.steps += 1;
             let (call, target) = (&settings.calls[usize::from(index)], self.target(index, ctx.config).1);
             let is_due = match phase {
                 Phase::LookUp => target.is_cache_aside() && operation.is_read() && !job.is_hit,
-                Phase::Call => !(target.is_cache_aside() || job.is_hit && target.kind == Kind::Database),
+                Phase::Call => self.needs(job, index, ctx.config),
                 Phase::Invalidate => target.is_cache_aside() && !operation.is_read(),
             };
-            if is_due && applies(call, target, &operation) && self.publishes(index, &job.request, ctx.config)
-            {
+            if is_due && applies(call, target, &operation) {
                 due.extend((0..call.fan_out as u16).map(|copy| (index, copy)));
             }
         }
@@ -247,13 +252,17 @@ impl Instance {
         ctx: &mut Context<'_>,
     ) {
         let is_cache = self.target(call, ctx.config).1.is_cache_aside();
-        let is_optional = self.settings(ctx.config).calls[usize::from(call)].optional;
+        let policy = &self.settings(ctx.config).calls[usize::from(call)];
+        let is_any = policy.choice == Choice::AnyOf && !is_cache;
+        let is_optional = policy.optional
+            || is_any && self.jobs.get(id).is_some_and(|job| self.has_fallback(job, call, ctx.config));
         let Some(job) = self.jobs.all.get_mut(&id) else { return };
         job.open_calls -= 1;
         let is_read = job.request.operation.is_read();
         job.has_acted |= !is_read && status != Status::Refused;
         match status {
             Status::Done(value) => {
+                job.is_covered |= is_any;
                 job.is_hit |= is_cache && is_read;
                 // A part that stores nothing answers with no value, which must not replace one.
                 if is_read && job.status == Status::Done(Value::Absent) {

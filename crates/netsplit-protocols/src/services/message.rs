@@ -11,6 +11,7 @@ use netsplit_sim::time::SimDuration;
 use super::cluster::Envelope;
 use super::database::Replication;
 use super::log::Events;
+use super::mirror::Mirroring;
 use crate::{quorum_replication, raft};
 
 /// A message.
@@ -36,10 +37,12 @@ pub enum Message {
     Raft(Rc<Envelope<raft::Message>>),
     /// The same for quorum replication.
     Quorum(Rc<Envelope<quorum_replication::Message>>),
+    /// Between the replicas of a queue or topic.
+    Mirror(Mirroring),
 }
 
 /// What one attempt asks for.
-#[derive(Clone, Copy, Debug, Encode, Footprint)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Footprint)]
 pub struct Request {
     /// Identifies the attempt at its sender.
     pub attempt: u32,

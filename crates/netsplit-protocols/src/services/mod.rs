@@ -7,16 +7,17 @@
 //! |---|---|
 //! | the map, prepared for a run | `config.rs` |
 //! | a server's handlers; everything that it does later | `instance.rs`, `agenda.rs` |
-//! | queues, workers and the order of calls | `jobs.rs`, `waiting.rs` |
+//! | queues, workers and the order of calls | `jobs.rs`, `waiting.rs`, `alternatives.rs` |
 //! | timeouts, retries, hedging and pools | `calls.rs`, `retries.rs`, `breaker.rs` |
-//! | which instance is called | `routing.rs`, `balancer.rs`, `autoscaler.rs` |
+//! | which instance is called | `routing.rs`, `discovery.rs`, `balancer.rs`, `autoscaler.rs` |
 //! | what each kind of part adds | `user.rs`, `limiter.rs`, `cache.rs`, `database.rs`, `queue.rs`, `log.rs` |
-//! | Raft or quorums behind a database | `cluster.rs` |
+//! | Raft or quorums behind a database; the replicas of a broker | `cluster.rs`; `mirror.rs` |
 //! | verdicts | `properties.rs`, `cluster_properties.rs` |
 //! | what the page shows | `describe.rs`, `meter.rs`, `graph.rs`, `traces.rs` |
 
 mod about;
 mod agenda;
+mod alternatives;
 mod autoscaler;
 mod balancer;
 mod breaker;
@@ -27,6 +28,7 @@ mod cluster_properties;
 mod config;
 mod database;
 mod describe;
+mod discovery;
 mod disk;
 mod graph;
 mod instance;
@@ -35,6 +37,7 @@ mod limiter;
 mod log;
 mod message;
 mod meter;
+mod mirror;
 mod order_set;
 mod properties;
 mod queue;

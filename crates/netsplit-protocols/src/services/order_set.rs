@@ -11,7 +11,7 @@ const WORDS: usize = 64;
 const BLOCK: i64 = 64 * WORDS as i64;
 
 /// A bitmap in blocks. Loads number their orders consecutively, so clones share all but the last blocks.
-#[derive(Clone, Debug, Default, Encode)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Encode)]
 pub(super) struct OrderSet(BTreeMap<i64, Rc<Vec<u64>>>);
 
 impl OrderSet {

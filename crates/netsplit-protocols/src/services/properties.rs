@@ -1,6 +1,6 @@
 //! The verdicts about a map, from what its parts report that they did.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use netsplit_map::{Kind, Part, Replication};
 use netsplit_sim::describe::{Violation, value_arg};
@@ -16,8 +16,8 @@ use netsplit_words::word;
 
 use super::Services;
 use super::about::{
-    ADMIT, CHARGE, CHARGED_TWICE, DATA_LOST, OVER_THE_RATE, REBUILT, STALE_READ, STORED, TAKE_OVER,
-    USER_FRESH_READ_DONE, USER_WRITE_DONE, WRITE_LOST, property,
+    ADMIT, CHARGE, CHARGED_TWICE, DATA_LOST, JOB_ACCEPTED, JOB_RELEASED, OVER_THE_RATE, REBUILT, STALE_READ,
+    STORED, TAKE_OVER, USER_FRESH_READ_DONE, USER_WRITE_DONE, WRITE_LOST, property,
 };
 use super::cluster_properties::ClusterProperties;
 use super::config::Config;
@@ -32,6 +32,8 @@ const REPLACED: usize = 64;
 pub struct ServiceProperties {
     /// By part, the orders that it has charged for.
     charged: Vec<OrderSet>,
+    /// By part, the positions of the unfinished jobs that a broker with replicas has acknowledged.
+    accepted: Vec<BTreeSet<u64>>,
     /// By server.
     servers: Vec<Seen>,
     /// By key, if reads must be fresh.
@@ -69,6 +71,7 @@ impl Properties<Services> for ServiceProperties {
     fn new(config: &Config, topology: Topology) -> Self {
         Self {
             charged: vec![OrderSet::default(); config.map.parts.len()],
+            accepted: vec![BTreeSet::new(); config.map.parts.len()],
             servers: vec![Seen::default(); usize::from(topology.servers)],
             keys: config.expects_fresh_reads().then(BTreeMap::new),
             clusters: ClusterProperties::default(),
@@ -91,6 +94,14 @@ impl Properties<Services> for ServiceProperties {
                     (property::NOTHING_LOST, self.check_failovers(config, id))
                 }
                 REBUILT => (property::NOTHING_LOST, self.check_copy(id, &world.disk(id).table)),
+                JOB_ACCEPTED => {
+                    self.accepted[usize::from(config.part_of(id))].insert(args[2]);
+                    (property::NOTHING_LOST, None)
+                }
+                JOB_RELEASED => {
+                    self.accepted[usize::from(config.part_of(id))].remove(&args[2]);
+                    continue;
+                }
                 ADMIT => (property::RATE_LIMIT, self.check_rate(id, args[2], args[3], now)),
                 USER_WRITE_DONE => {
                     self.record_write(*args, now);
@@ -120,6 +131,11 @@ impl Properties<Services> for ServiceProperties {
         let has_no_disk = world.has_lost_disk(id) && world.status(id) == Status::Crashed;
         let (part, mut report) = (config.part(config.part_of(id)), self.findings.report(found));
         let is_lost = match part.kind {
+            Kind::Queue | Kind::Topic if part.replicas > 1 => {
+                let is_kept =
+                    |job: &u64| config.shard_of(id).0.iter().any(|id| world.disk(*id).knows_job(*job));
+                has_no_disk && !self.accepted[usize::from(config.part_of(id))].iter().all(is_kept)
+            }
             Kind::Queue | Kind::Topic | Kind::Log => {
                 let holds_orders = !disk.jobs.is_empty() || disk.events.last().is_some();
                 if holds_orders {

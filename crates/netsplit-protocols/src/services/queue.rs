@@ -9,7 +9,6 @@ use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::note::{Note, int, node};
 
-use super::Context;
 use super::about::{CALL, CALL_ANSWERED, CALL_FAILED, CALL_TIMED_OUT, DEAD_LETTER, QUEUE_FULL, REDELIVER};
 use super::agenda::{Task, Ticket};
 use super::config::Config;
@@ -18,6 +17,7 @@ use super::instance::Instance;
 use super::message::{Message, Request, Status};
 use super::routing::{applies, owner, running};
 use super::traces::span_ids;
+use super::{Context, mirror};
 
 /// A queue's volatile state. Jobs are known by their position on the disk.
 #[derive(Clone, Debug, Default, Encode, Footprint)]
@@ -44,6 +44,16 @@ struct Delivery {
 }
 
 impl Queue {
+    /// A delivery that is still open goes on occupying its worker.
+    pub(super) fn forget(&mut self, job: u64) {
+        for attempt in self.attempts.remove(&job).into_iter().flatten() {
+            if self.deliveries.get(&attempt).is_some_and(|delivery| !delivery.is_open) {
+                self.deliveries.remove(&attempt);
+            }
+        }
+        self.visible.remove(&job);
+    }
+
     pub(super) fn deliveries(&self) -> usize {
         self.deliveries.len()
     }
@@ -59,32 +69,45 @@ impl Instance {
         self.deliver(ctx);
     }
 
-    pub(super) fn enqueue(&mut self, from: NodeId, request: Request, ctx: &mut Context<'_>) -> Status {
-        if ctx.disk().jobs.len() >= self.settings(ctx.config).size as usize {
-            ctx.note(Note::new(QUEUE_FULL, [node(ctx.me), request.trace.into()]));
-            return Status::Refused;
-        }
-        // Nobody waits for a job, so the request's deadline and route end here.
-        let job = Request { time_left: None, route: None, ..request };
-        if self.settings(ctx.config).kind == Kind::Topic {
-            self.publish(from, job, ctx);
-        } else {
-            self.queue.visible.insert(ctx.disk().enqueued);
-            ctx.persist(Write::Enqueue(job));
+    /// Makes visible the jobs that this replica is in charge of. It also keeps those that it has begun to deliver.
+    pub(super) fn reassign_jobs(&mut self, ctx: &mut Context<'_>) {
+        for job in ctx.disk().jobs.keys().filter(|job| !self.queue.attempts.contains_key(job)) {
+            if self.mirror.is_in_charge(*job, ctx) {
+                self.queue.visible.insert(*job);
+            } else {
+                self.queue.visible.remove(job);
+            }
         }
         self.deliver(ctx);
-        Status::Done(request.operation.value)
     }
 
-    fn publish(&mut self, from: NodeId, event: Request, ctx: &mut Context<'_>) {
-        let trail = if from.is_client() {
-            event.trail.published(None, ctx.me.index())
-        } else {
-            ctx.config.map.trail_after(event.trail, ctx.config.part_of(from).into(), self.part.into())
+    pub(super) fn enqueue(&mut self, from: NodeId, request: Request, ctx: &mut Context<'_>) {
+        let settings = self.settings(ctx.config);
+        if ctx.disk().jobs.len() >= settings.size as usize {
+            ctx.note(Note::new(QUEUE_FULL, [node(ctx.me), request.trace.into()]));
+            return self.answer(from, &request, Status::Refused, ctx);
+        }
+        let is_topic = settings.kind == Kind::Topic;
+        let lanes = if is_topic { settings.calls.len() as u8 } else { 1 };
+        let trail = match from.is_client() {
+            true if is_topic => request.trail.published(None, ctx.config.wiring(self.part).nodes[0].index()),
+            true => Some(request.trail),
+            false => {
+                ctx.config.map.trail_after(request.trail, ctx.config.part_of(from).into(), self.part.into())
+            }
         };
-        let (Some(trail), subscribers) = (trail, self.calls.edges.len() as u8) else { return };
-        self.queue.visible.extend((0..subscribers).map(|edge| lane(edge).start + ctx.disk().enqueued));
-        ctx.persist(Write::Publish(Request { trail, ..event }, subscribers));
+        // Nobody waits for a job, so the request's deadline and route end here.
+        if let Some(job) = trail.map(|trail| Request { time_left: None, route: None, trail, ..request }) {
+            if settings.replicas > 1 {
+                let positions = self.mirror_job(from, job, lanes, ctx);
+                self.queue.visible.extend(positions);
+                return self.deliver(ctx);
+            }
+            self.queue.visible.extend((0..lanes).map(|edge| lane(edge).start + ctx.disk().enqueued));
+            ctx.persist(if is_topic { Write::Publish(job, lanes) } else { Write::Enqueue(job) });
+        }
+        self.deliver(ctx);
+        self.answer(from, &request, Status::Done(request.operation.value), ctx);
     }
 
     /// False if this edge leads to a topic that would drop the event.
@@ -211,13 +234,13 @@ impl Instance {
     }
 
     fn remove_job(&mut self, job: u64, is_dead: bool, ctx: &mut Context<'_>) {
-        let Some(attempts) = self.queue.attempts.remove(&job) else { return };
-        for attempt in attempts {
-            if self.queue.deliveries.get(&attempt).is_some_and(|delivery| !delivery.is_open) {
-                self.queue.deliveries.remove(&attempt);
-            }
+        if !self.queue.attempts.contains_key(&job) {
+            return;
         }
-        self.queue.visible.remove(&job);
+        self.queue.forget(job);
+        if self.settings(ctx.config).replicas > 1 {
+            mirror::release(job, ctx);
+        }
         ctx.persist(Write::Dequeue { position: job, is_dead });
     }
 }

@@ -63,7 +63,7 @@ pub(super) fn edge_of_route(
 
 /// The number of a part's instances that callers use.
 pub(super) fn running(settings: &Part) -> u16 {
-    settings.running.unwrap_or(settings.instances)
+    settings.running.unwrap_or(if settings.kind.is_broker() { settings.replicas } else { settings.instances })
 }
 
 /// The order of a request, if it must always reach the instance that remembers its idempotency key.
@@ -96,6 +96,12 @@ pub(super) fn owner(
             (u64::from(key.min(config.keys - 1)) * u64::from(owners) / u64::from(config.keys)) as u16
         }
     })
+}
+
+/// Whether a request must go to its [`owner`] even if that is dead. Any instance of a cache can fetch a key, but only
+/// one remembers an idempotency key.
+pub(super) fn is_bound_to_owner(target: &Part) -> bool {
+    target.charges || !target.discovery
 }
 
 impl Instance {
@@ -131,6 +137,9 @@ impl Instance {
                     replicas[usize::from(state.primaries.get(&shard).copied().unwrap_or(0))]
                 }
             }
+            Some(instance) if !is_bound_to_owner(target) => {
+                self.unless_ejected(edge, nodes[usize::from(instance)], &nodes[..owners.into()], ctx)
+            }
             Some(instance) => nodes[usize::from(instance)],
             None => {
                 let running = u32::from(running(target));
@@ -147,7 +156,7 @@ impl Instance {
     }
 
     /// The chosen instance; or, if that is ejected, one of its peers that is not.
-    fn unless_ejected(
+    pub(super) fn unless_ejected(
         &mut self,
         edge: u8,
         chosen: NodeId,

@@ -18,6 +18,7 @@ use super::properties::ServiceProperties;
 use super::{Services, boot};
 use crate::kit::lab::{C1, Plan, idle, ms, n};
 
+mod redundancy;
 mod unusual_maps;
 
 /// A map whose links take 3 ms and whose disks take 1 ms.

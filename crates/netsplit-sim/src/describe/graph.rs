@@ -166,6 +166,8 @@ pub struct Usage {
     pub dropped: u64,
     /// The jobs that it has stored in the whole run, if it stores any.
     pub jobs: Option<JobCounts>,
+    /// Whether other servers keep those jobs too.
+    pub has_replicas: bool,
     /// The requests or jobs that wait now, for a worker or a connection.
     pub queued: u64,
     /// The nanoseconds since its last boot.

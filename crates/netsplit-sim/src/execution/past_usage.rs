@@ -15,9 +15,10 @@ pub(super) struct PastUsage(Rc<BTreeMap<NodeId, Usage>>);
 impl PastUsage {
     /// Keeps the usage that a server had just before this crash.
     pub(super) fn keep(&mut self, id: NodeId, crash: CrashKind, usage: &Usage) {
-        // Jobs are counted on the disk. Those that wait there die with it.
+        // Jobs are counted on the disk. Those that wait there die with it, unless it has replicas.
         let jobs = usage.jobs.filter(|_| crash == CrashKind::LoseDisk);
-        let jobs = jobs.map(|jobs| JobCounts { waiting: 0, dead: jobs.dead + jobs.waiting, ..jobs });
+        let lost = |jobs: JobCounts| if usage.has_replicas { 0 } else { jobs.waiting };
+        let jobs = jobs.map(|jobs| JobCounts { waiting: 0, dead: jobs.dead + lost(jobs), ..jobs });
         add(Rc::make_mut(&mut self.0).entry(id).or_default(), &Usage { jobs, ..usage.clone() });
     }
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use netsplit_map::mermaid::{Corrections, Reading, Subject};
+use netsplit_map::mermaid::{CONFIRMED, Corrections, Reading, Subject};
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, Properties, classes, component, html, use_memo, use_state};
 
@@ -52,12 +52,14 @@ fn Import(Props { app, text }: &Props) -> Html {
             refusal.set(opened.err().unwrap_or_default());
         })
     };
-    let rows = order.iter().filter_map(|subject| imported.readings.iter().find(|it| it.subject == *subject));
+    let known = order.iter().filter_map(|subject| imported.readings.iter().find(|it| it.subject == *subject));
+    // An answer can raise a new question.
+    let rows = known.chain(imported.readings.iter().filter(|it| !order.contains(&it.subject))).take(ROWS);
     let count = imported.readings.iter().filter(|reading| reading.is_doubtful).count();
     let unlisted = imported.readings.len().saturating_sub(ROWS);
     html! {
         <>
-            <p role="status">{ say!("Doubtful readings: {count}. Correct what the diagram does not mean.", count) }</p>
+            <p role="status">{ say!("Open questions: {count}. Each shows a guess; change it, or confirm it.", count) }</p>
             if !refusal.is_empty() { <p class="map-refusal" role="alert">{ refusal.as_str() }</p> }
             <div class="map-table">
                 // A list keeps showing a refused choice unless it is recreated.
@@ -82,12 +84,22 @@ fn Import(Props { app, text }: &Props) -> Html {
 
 fn row(reading: &Reading, correct: &Callback<(Subject, usize)>) -> Html {
     let Reading { subject, chosen, is_doubtful, .. } = *reading;
-    let choices = Vec::from_iter(subject.choices().into_iter().map(str::to_owned));
+    let choose = |label: &str, (subject, chosen): (Subject, usize)| {
+        let choices = Vec::from_iter(subject.choices().into_iter().map(str::to_owned));
+        list(label, &choices, chosen, correct.reform(move |at| (subject, at)))
+    };
+    let machines = reading.machines.map(|it| choose(&say!("Machines of {name}", name = reading.title), it));
     html! {
         <tr class={classes!(is_doubtful.then_some("is-bad"))}>
             <th scope="row" translate="no">{ &reading.title }</th>
-            <td class="map-choice">{ list(&reading.title, &choices, chosen, correct.reform(move |at| (subject, at))) }</td>
-            <td>{ if is_doubtful { say!("doubtful: {line}", line = reading.note) } else { reading.note.clone() } }</td>
+            <td class="map-choice"><div>{ choose(&reading.title, (subject, chosen)) }{ machines }</div></td>
+            <td>
+                { &reading.note }
+                if is_doubtful {
+                    { " " }
+                    <button type="button" onclick={correct.reform(move |_| (subject, CONFIRMED))}>{ say!("Confirm") }</button>
+                }
+            </td>
         </tr>
     }
 }

@@ -67,3 +67,13 @@ fn a_refused_edit_changes_nothing_and_is_reported_at_its_field() {
     assert!(refusal.contains("must be from 1"), "{refusal}");
     assert!(!model.sides().can_undo());
 }
+
+#[test]
+fn a_second_instance_brings_discovery_which_can_be_turned_off() {
+    let mut model = at_the_api();
+    let discovery = [("instances", "2"), ("discovery", "false"), ("instances", "3")].map(|(path, text)| {
+        fill(&mut model, path, text);
+        map(&model).parts[1].discovery
+    });
+    assert_eq!(discovery, [true, false, false]);
+}

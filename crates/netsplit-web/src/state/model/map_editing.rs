@@ -285,7 +285,10 @@ fn apply(map: &mut Map, action: &MapAction, editing: &mut MapEditing) -> Result<
 /// Changes the settings of a part, if the action is about them.
 fn set(part: &mut Part, action: &MapAction, call: Option<&str>) -> Result<(), Problem> {
     match (action, call) {
-        (MapAction::Fill(field, text), _) => part.fill(field, text),
+        (MapAction::Fill(field, text), _) => {
+            let before = part.clone();
+            part.fill(field, text).map(|()| part.complete_edit(&before))
+        }
         (MapAction::Kind(kind), _) => part.as_kind(*kind).map(|changed| *part = changed),
         (MapAction::Preset(preset), Some(to)) => {
             part.call_mut(to).map(|call| *call = preset.applied_to(call))
