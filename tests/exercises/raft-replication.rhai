@@ -12,7 +12,7 @@
 // reordered. Fewer than half of the servers may stay down for good. Otherwise a
 // message takes up to 25 ms. Three seconds after the last fault there must be a
 // leader. If its last entry is from its own term, all running servers must have
-// committed that entry.
+// committed that entry. A follower may be 50 entries behind.
 //
 // In Events, the values 1 to 26 of clients appear as the letters A to Z.
 

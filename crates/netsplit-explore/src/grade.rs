@@ -18,6 +18,8 @@ const RUNS_PER_UNDECIDED: u64 = 100;
 /// more with each finished run. It is counted and not timed, so that every machine gives the same grade.
 const WORK_AT_FIRST: u64 = 500_000_000;
 const WORK_PER_RUN: u64 = 50_000_000;
+/// The runs of random schedules that stand in for an exhaustive search.
+const WALKS: u64 = 100;
 /// The steps between two looks at the budget.
 const STEPS: u32 = 20;
 
@@ -64,11 +66,13 @@ pub async fn grade_with_pauses(exercise: &Exercise, text: &str, seed: u64) -> Gr
 }
 
 async fn all_searches(exercise: &Exercise, record: &RunRecord, seed: u64) -> Result<Grade, FindError> {
-    let search = |nodes| Search::new(record, &Options { seed, nodes, ..Options::default() });
-    let mut grade = Grading::of(search(None)?, exercise.runs()).finish().await;
-    for &Size { nodes, runs } in exercise.sizes() {
+    let search =
+        |record: &RunRecord, nodes| Search::new(record, &Options { seed, nodes, ..Options::default() });
+    let mut grade = Grading::of(search(record, None)?, exercise.runs()).finish().await;
+    for size @ &Size { nodes, runs, .. } in exercise.sizes() {
         if grade.has_passed {
-            let mut next = Grading::of(search(Some(nodes))?, runs).finish().await;
+            let mut next =
+                Grading::of(search(&size.with_clients(record)?, Some(nodes))?, runs).finish().await;
             next.reason = match next.has_passed {
                 true => say!("Nothing found in {runs} runs on {nodes} servers.", runs, nodes),
                 false => say!(
@@ -82,13 +86,14 @@ async fn all_searches(exercise: &Exercise, record: &RunRecord, seed: u64) -> Res
     }
     for schedules in exercise.exhaustive() {
         if grade.has_passed {
-            grade = grade.followed_by(every_schedule(&search(Some(schedules.nodes))?, *schedules).await?);
+            grade =
+                grade.followed_by(every_schedule(&search(record, Some(schedules.nodes))?, *schedules).await?);
         }
     }
     Ok(grade)
 }
 
-/// Only a failing run fails a solution. One that is too large or reads the clock is judged by the other runs.
+/// Only a failing run fails a solution. One that is too large is judged by the other runs.
 async fn every_schedule(search: &Search, schedules: Schedules) -> Result<Grade, FindError> {
     let passed = |reason: &str| Grade { has_passed: true, ..Grade::refused(&reason) };
     let not_all = say!("An exhaustive search could not try every schedule.");
@@ -98,7 +103,9 @@ async fn every_schedule(search: &Search, schedules: Schedules) -> Result<Grade, 
         Bounds { requests, keys: 1, restarts, timers, duplicates }.into(),
         memory,
     ) {
-        Err(FindError::NotExhaustible(_)) => return Ok(passed(not_all)),
+        Err(FindError::NotExhaustible(_)) => {
+            return Ok(random_schedules(search).await.unwrap_or(passed(not_all)));
+        }
         all => all?,
     };
     let mut work = 0;
@@ -116,6 +123,13 @@ async fn every_schedule(search: &Search, schedules: Schedules) -> Result<Grade, 
         Some(Ending::Complete) => passed(say!("A small exhaustive search found nothing.")),
         _ => passed(not_all),
     })
+}
+
+/// Takes the place of an exhaustive search for a solution that reads the clock. Time stands still in a walk, which
+/// may break a right solution. So a failure counts only if it happens again in a run with ordinary delays.
+async fn random_schedules(search: &Search) -> Option<Grade> {
+    let grade = Grading::of(search.of_walks()?, WALKS).finish().await;
+    grade.failure.as_ref().is_some_and(Finding::has_ordinary_delays).then_some(grade)
 }
 
 /// The runs of one search on one solution, in slices.

@@ -104,7 +104,7 @@ on any machine and any number of cores. RAYON_NUM_THREADS limits the number of t
 Goals: failure (the default), two-leaders, split-vote, stale-read, lost-write, not-linearizable, no-progress, the name
 of a property, or an expectation in JSON. Not every protocol has every goal.
 
-Fault types: crash, restart, pause, wall, loss, duplication, delay, reordering, timer, power-loss, disk-loss, clock.
+Fault types: crash, restart, halt, pause, wall, loss, duplication, delay, reordering, timer, power-loss, disk-loss, clock.
 Without restart, a crashed server stays down.
 
 Examples:

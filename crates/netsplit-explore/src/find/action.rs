@@ -14,6 +14,10 @@ pub(super) enum Action {
     Bounce,
     Pause,
     Wall,
+    /// A wall between one server and all the others, in both directions.
+    Isolate,
+    /// The latest wall falls just after it has stopped a message, so that the next retry is as far away as can be.
+    Heal,
     Drop,
     Duplicate,
     SlowLinks,

@@ -5,7 +5,8 @@ use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::faults::whole_faults::{is_fault, whole_faults};
 use netsplit_scenarios::link::Position;
 use netsplit_scenarios::registry::judge::model;
-use netsplit_sim::time::SimTime;
+use netsplit_sim::latency::Delay;
+use netsplit_sim::time::{SimDuration, SimTime};
 use serde::{Deserialize, Serialize};
 
 use super::goal::Goal;
@@ -51,6 +52,12 @@ impl Finding {
     pub fn claim(&self) -> Option<Consistency> {
         let Goal::Inconsistent(claim) = &self.goal else { return None };
         Some(claim.of(model(&self.record.scenario)?))
+    }
+
+    /// Whether a schedule of steps has become a run in which a script's clock advances with every message.
+    pub(crate) fn has_ordinary_delays(&self) -> bool {
+        let delay = &self.record.scenario.network.link.delay;
+        self.schedule.is_empty() && matches!(delay, Delay::Constant(it) if *it >= SimDuration::from_millis(1))
     }
 
     /// The moment of the failure, for a link.

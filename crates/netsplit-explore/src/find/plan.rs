@@ -16,6 +16,8 @@ use super::search::Search;
 pub(super) const INSTANT: SimDuration = SimDuration::from_micros(100);
 /// The time after [`RECOVERY`] in which late requests are answered and properties are checked once more.
 const LAST_LOOK: SimDuration = SimDuration::from_millis(1_100);
+/// The checks of an exercise may wait by themselves, and then have a shorter deadline than they allow.
+const SHORTEST_RECOVERY: SimDuration = SimDuration::from_secs(3);
 /// No fault begins later, however long the scenario is.
 const LATEST_START: SimTime = SimTime::from_millis(20_000);
 
@@ -86,8 +88,10 @@ impl Plan {
         let window = if is_succession { longest } else { draw.log_uniform(timeouts(1), longest) };
         let to = if is_first { end } else { from + window };
         let probes = matches!(goal, Goal::NoProgress | Goal::LostWrite);
-        let tail = if for_liveness.is_some() || probes {
+        let tail = if probes || is_first && for_liveness.is_some() {
             RECOVERY + LAST_LOOK
+        } else if for_liveness.is_some() {
+            time_to_recover(search, to)
         } else {
             timeouts(draw.between(1, 4)) + search.retry_wait
         };
@@ -170,7 +174,7 @@ impl Plan {
         Self {
             tactics: tactics.collect(),
             from: SimTime::ZERO,
-            until: to + if judges_liveness { RECOVERY + LAST_LOOK } else { timeouts(3) },
+            until: to + if judges_liveness { time_to_recover(search, to) } else { timeouts(3) },
             probes: false,
             most_crashed: most_crashed(search, servers),
             seed,
@@ -199,7 +203,27 @@ impl Plan {
         if allowed.contains(&FaultType::Crash) {
             tactics.push(fault(Action::Crash(CrashKind::KeepWritten), SimTime::from_millis(15_700), 1));
         }
-        Self { tactics, to, until: to + RECOVERY + LAST_LOOK, judges_liveness: true, allowed, ..plan }
+        Self { tactics, to, until: to + time_to_recover(search, to), judges_liveness: true, allowed, ..plan }
+    }
+
+    /// One server misses what the others do, and must then catch up by the deadline. It is cut off or paused from
+    /// early on. In a model without walls, a sender crashes before it has told everybody.
+    pub(super) fn absence(search: &Search, number: u64) -> Self {
+        let mut plan = Self::random(search, number);
+        let (allowed, draw) = (search.faults_for_liveness.clone().unwrap_or_default(), &mut plan.draw);
+        let to = SimTime::from_millis(draw.between(2_000, 4_500));
+        let until_end =
+            |action, rests_until| Tactic { rests_until, ..Tactic::once(action, SimDuration(2 * to.0)) };
+        let early = SimTime::from_millis(draw.pick([0, 1, 1, 300]));
+        let tactics = if !allowed.contains(&FaultType::Wall) {
+            vec![until_end(Action::CrashWhileSending, SimTime(draw.below(to.0 / 4)))]
+        } else if allowed.contains(&FaultType::Pause) && draw.one_in(4) {
+            vec![Tactic { target: Target::Peer, ..until_end(Action::Pause, early) }]
+        } else {
+            let heal = Tactic::once(Action::Heal, SimDuration::from_millis(20));
+            vec![until_end(Action::Isolate, early), Tactic { rests_until: SimTime(to.0 / 4 * 3), ..heal }]
+        };
+        Self { tactics, to, until: to + time_to_recover(search, to), judges_liveness: true, allowed, ..plan }
     }
 
     /// The n-th variation of this plan: the same tactics with other luck, and with very few faults.
@@ -217,6 +241,13 @@ impl Plan {
         }
         Self { seed: draw.below(1_000_000), draw, ..self }
     }
+}
+
+/// How long a run that judges liveness goes on after faults that end at `to`.
+fn time_to_recover(search: &Search, to: SimTime) -> SimDuration {
+    let until_deadline =
+        search.deadline.map(|(within, from)| from.max(to).since(to) + within.max(SHORTEST_RECOVERY));
+    until_deadline.map_or(RECOVERY, |time| time.min(RECOVERY)) + LAST_LOOK
 }
 
 /// Only with accurate timeouts can a minority carry on.

@@ -11,6 +11,7 @@ use netsplit_sim::run::{Progress, Run};
 use super::nemesis::Nemesis;
 use super::random::keyed;
 use super::search::Search;
+use super::steps::odds::Traits;
 use super::steps::stepper::Stepper;
 use super::steps::walk::Walk;
 use super::steps::{Choice, Label, Taken};
@@ -31,6 +32,8 @@ pub(super) enum Method {
     Random,
     /// Outages that outlast any bounded number of retries that a student is likely to choose.
     Outages,
+    /// One server misses everything, and must then catch up by the deadline.
+    Absence,
     /// Random schedules of steps.
     Walks,
 }
@@ -45,15 +48,29 @@ impl Method {
         };
         // Only aimed runs give orders.
         match number % if search.tolerance.expects_orders { 8 } else { 3 } {
+            _ if search.has_only_walks => Self::Walks,
             _ if number < OPENING || !search.goal.includes_safety() || search.base.scenario.has_map() => {
                 Self::Aimed
             }
             1 if search.has_outages && number % RUNS_PER_OUTAGE == 1 => Self::Outages,
+            1 if search.deadline.is_some()
+                && runs_per_absence(search).is_some_and(|runs| number % runs == 4) =>
+            {
+                Self::Absence
+            }
             1 if allows(FaultType::Wall) || allows(FaultType::Crash) => Self::Random,
             2 if has_walks() => Self::Walks,
             _ => Self::Aimed,
         }
     }
+}
+
+/// One run in this many has an absent server. Crashes get more, since it matters who hears the last message.
+fn runs_per_absence(search: &Search) -> Option<u64> {
+    let faults = search.faults_for_liveness.as_ref()?;
+    [(FaultType::Wall, 18), (FaultType::Crash, 6)]
+        .into_iter()
+        .find_map(|(it, runs)| faults.contains(&it).then_some(runs))
 }
 
 pub(super) enum Scheduler {
@@ -73,7 +90,7 @@ pub(super) struct Walks {
     steps_left: usize,
     draw: Draw,
     faults: FaultTypes,
-    has_leaders: bool,
+    traits: Traits,
     operations: Vec<Operation>,
 }
 
@@ -84,17 +101,12 @@ impl Scheduler {
 
     pub(super) fn walks(search: &Search, servers: u16, mut draw: Draw) -> Self {
         let (faults, operations) = (search.faults.clone(), search.operations.clone());
-        let current = Walk::new(keyed(draw.next_u64(), 0), &faults, &operations, servers, search.has_leaders);
+        let has_graded_reads = search.deadline.is_some() && search.tolerance.consistency.is_some();
+        let traits = Traits { has_leaders: search.has_leaders, has_graded_reads };
+        let current = Walk::new(keyed(draw.next_u64(), 0), &faults, &operations, servers, traits);
         Self::Walks(
             Stepper::default(),
-            Box::new(Walks {
-                current,
-                steps_left: search.walk_steps,
-                draw,
-                faults,
-                has_leaders: search.has_leaders,
-                operations,
-            }),
+            Box::new(Walks { current, steps_left: search.walk_steps, draw, faults, traits, operations }),
         )
     }
 
@@ -121,7 +133,7 @@ impl Scheduler {
             &walks.faults,
             &walks.operations,
             servers,
-            walks.has_leaders,
+            walks.traits,
         );
         walks.steps_left > 0
     }

@@ -24,7 +24,6 @@ use thiserror::Error;
 use super::finding::Finding;
 use super::goal::{Goal, Offer, offers};
 use super::observe::visible_timers;
-use super::random::Choose;
 use super::steps::untimed;
 
 /// Most failures need only this many servers (Alquraan et al., OSDI 2018).
@@ -103,6 +102,9 @@ pub struct Search {
     pub(super) has_leaders: bool,
     /// Whether it is an exercise that must recover from walls, however long they have stood.
     pub(super) has_outages: bool,
+    /// The [deadline](exercise::deadline) of an exercise.
+    pub(super) deadline: Option<(SimDuration, SimTime)>,
+    pub(super) has_only_walks: bool,
     pub(super) seed: u64,
     /// For a script, the lines of each function that handlers can reach.
     pub(super) statements: BTreeMap<String, BTreeSet<usize>>,
@@ -164,6 +166,8 @@ impl Search {
             retry_wait: service_map::retry_wait(&base.scenario)
                 .map_or(SimDuration::ZERO, |wait| wait.clamp(RETRY_WAIT[0], RETRY_WAIT[1])),
             statements: code::statements(&base.scenario),
+            deadline: exercise::deadline(&base.scenario),
+            has_only_walks: false,
             seed: options.seed,
             base,
             goal,
@@ -204,6 +208,13 @@ impl Search {
         } else {
             None
         }
+    }
+
+    /// The same search by walks alone, even if the code reads the clock; `None` if anything else rules them out.
+    pub(crate) fn of_walks(&self) -> Option<Self> {
+        let mut search = Self { has_only_walks: true, ..self.clone() };
+        search.tolerance.is_untimed = true;
+        (search.why_timed().is_none() && search.faults.contains(&FaultType::Timer)).then_some(search)
     }
 
     /// Says which of the finding's faults the protocol does not claim to tolerate; `None` if it tolerates all.

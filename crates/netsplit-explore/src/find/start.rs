@@ -7,7 +7,6 @@ use netsplit_scenarios::faults::types::fault_types;
 use netsplit_scenarios::registry::tolerance::FaultTypes;
 use netsplit_sim::extension::Rate;
 use netsplit_sim::history::Function;
-use netsplit_sim::run::Run;
 use netsplit_sim::workload::Workload;
 
 use super::action::Action;
@@ -36,6 +35,7 @@ impl Search {
             Method::Aimed => self.start(number, Plan::of(self, number), &self.goal, traces),
             Method::Random => self.start(number, Plan::random(self, number), &self.goal, traces),
             Method::Outages => self.start(number, Plan::outages(self, number), &self.goal, traces),
+            Method::Absence => self.start(number, Plan::absence(self, number), &self.goal, traces),
             Method::Walks => self.start_walks(number, traces),
         }
     }

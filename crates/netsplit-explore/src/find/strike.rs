@@ -69,6 +69,15 @@ impl Striker {
                 aim.during(Intervention::Pause(server), Intervention::Resume(server))
             }
             Action::Wall => self.wall(server, aim, draw),
+            Action::Isolate => {
+                let links =
+                    aim.run.topology().servers().filter(|id| *id != server).map(|id| Link::new(server, id));
+                self.raise(links.flat_map(|link| [link, link.reversed()]).collect(), aim)
+            }
+            Action::Heal => {
+                let is_stopped = aim.run.sent(aim.run.step()).iter().any(|sent| aim.run.is_cut(sent.id.link));
+                Vec::from_iter(is_stopped.then_some((aim.end, Intervention::RemoveWall(WallId(self.walls)))))
+            }
             Action::Drop => aim.on_messages(draw, |id| vec![Intervention::Drop(id)]),
             Action::Duplicate => {
                 let is_late = !self.is_fifo && plan.allowed.contains(&FaultType::Reordering);

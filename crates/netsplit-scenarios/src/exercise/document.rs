@@ -68,7 +68,9 @@ impl Exercise {
         let Document { task, level, runs, sizes, exhaustive, skeleton, checks, scenario, .. } =
             read(&document).map_err(|error| ExerciseError::Malformed(error.to_string()))?;
         let record = record_of(scenario, &program(&skeleton, &checks))?;
-        Self { task, level, runs, sizes, exhaustive, skeleton, checks, record }.validated()
+        let exercise = Self { task, level, runs, sizes, exhaustive, skeleton, checks, record }.validated()?;
+        exercise.sizes.iter().try_for_each(|size| size.with_clients(&exercise.record).map(drop))?;
+        Ok(exercise)
     }
 
     /// The pretty-printed document.

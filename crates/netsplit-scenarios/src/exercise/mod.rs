@@ -26,6 +26,7 @@ mod tokens;
 pub mod weaknesses;
 
 use netsplit_sim::describe::ParamValue;
+use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::say;
 
 use crate::document::Scenario;
@@ -180,7 +181,16 @@ pub fn has_checks(scenario: &Scenario) -> bool {
     code::text(scenario).is_some_and(|text| text.lines().any(|line| line.trim() == CHECKS))
 }
 
-/// Whether those checks set a deadline for their `finally_` properties.
+/// The time that those checks allow after the last fault, and the earliest moment from which it counts.
+#[doc(hidden)]
+pub fn deadline(scenario: &Scenario) -> Option<(SimDuration, SimTime)> {
+    let millis = |name| source::constant(scenario, name)?.first()?.parse::<u32>().ok().map(u64::from);
+    let [within, from] = outline::DEADLINE.map(millis);
+    let within = within.filter(|_| has_checks(scenario))?;
+    Some((SimDuration::from_millis(within), SimTime::from_millis(from.unwrap_or_default())))
+}
+
+/// Whether its checks set a deadline for their `finally_` properties.
 #[doc(hidden)]
 pub fn has_deadline(scenario: &Scenario) -> bool {
     source::constant(scenario, outline::DEADLINE[0]).is_some() && has_checks(scenario)

@@ -11,7 +11,7 @@
 //! | choosing steps at random | `walk.rs` |
 //! | giving a schedule times that people can follow | `pace.rs` |
 
-mod odds;
+pub(super) mod odds;
 pub(super) mod pace;
 pub(super) mod stepper;
 pub(super) mod untimed;

@@ -5,6 +5,14 @@ use netsplit_sim::random::Draw;
 
 use crate::find::random::Choose;
 
+/// What decides the styles that suit a protocol.
+#[derive(Clone, Copy)]
+pub(in crate::find) struct Traits {
+    pub(in crate::find) has_leaders: bool,
+    /// Whether it is an exercise whose history must be consistent.
+    pub(in crate::find) has_graded_reads: bool,
+}
+
 /// The probabilities of one walk, in percent. Each walk has its own, and many are zero (swarm testing).
 pub(super) struct Odds {
     /// The number of exchanges.
@@ -13,6 +21,8 @@ pub(super) struct Odds {
     pub(super) interruption: u64,
     /// After how many hops it does: each of these is equally likely.
     pub(super) hops: [u64; 4],
+    /// That it ends when a message to several servers has reached one more of them.
+    pub(super) abandon: u64,
     /// That it starts with an old message.
     pub(super) old_message: u64,
     /// That it starts with a request rather than a timer, and that this is a read.
@@ -37,8 +47,10 @@ pub(super) struct Odds {
 }
 
 impl Odds {
-    pub(super) fn new(draw: &mut Draw, faults: &FaultTypes, has_leaders: bool) -> Self {
+    pub(super) fn new(draw: &mut Draw, faults: &FaultTypes, traits: Traits) -> Self {
+        let Traits { has_leaders, has_graded_reads } = traits;
         let mut odds = match draw.below(if has_leaders { 4 } else { 8 }) {
+            3..=5 if has_graded_reads => Self::half_done(draw),
             0 => Self::turns(draw),
             1 if has_leaders => Self::turns(draw),
             2 | 4 | 6 => Self::rounds(draw),
@@ -61,6 +73,7 @@ impl Odds {
             same_server: draw.pick([20, 50, 70]),
             everybody: draw.pick([0, 0, 30]),
             regroup: 0,
+            abandon: 0,
             overlap: 0,
             straggler: draw.pick([0, 0, 0, 30]),
             rotate: 0,
@@ -83,6 +96,11 @@ impl Odds {
             rotate: draw.pick([50, 100]),
             ..Self::turns(draw)
         }
+    }
+
+    /// Some writes reach only a minority, and reads then ask one majority after the other.
+    fn half_done(draw: &mut Draw) -> Self {
+        Self { interruption: 0, old_message: 0, abandon: 15, request: 100, read: 70, ..Self::rounds(draw) }
     }
 
     /// A few exchanges run at the same time.

@@ -14,7 +14,7 @@ use netsplit_sim::id::NodeId;
 use netsplit_sim::random::Draw;
 use netsplit_sim::run::Run;
 
-use super::odds::Odds;
+use super::odds::{Odds, Traits};
 use super::stepper::{Stepper, is_idle};
 use super::untimed::variants;
 use super::{Choice, Label, MessageName};
@@ -59,9 +59,9 @@ impl Walk {
         faults: &FaultTypes,
         operations: &[Operation],
         servers: u16,
-        has_leaders: bool,
+        traits: Traits,
     ) -> Self {
-        let odds = Odds::new(&mut draw, faults, has_leaders);
+        let odds = Odds::new(&mut draw, faults, traits);
         // Operations conflict only on the same key.
         let key = draw.any(operations).map(|it| it.key).filter(|_| !draw.one_in(4));
         let focus = NodeId::server(draw.below(servers.into()) as u16);
@@ -81,7 +81,7 @@ impl Walk {
             recipients: Vec::new(),
             last_group: Vec::new(),
             odds,
-            has_leaders,
+            has_leaders: traits.has_leaders,
             draw,
         }
     }
@@ -141,6 +141,10 @@ impl Walk {
         if to == exchange.origin && exchange.replies && self.happens(self.odds.regroup) {
             self.last_group.clone_from(&exchange.group);
             exchange.group = self.group_with(run, &[to]);
+        }
+        let is_broadcast = !exchange.replies && !message.link.from.is_client() && !to.is_client();
+        if self.odds.abandon > 0 && is_broadcast && self.happens(self.odds.abandon) {
+            self.exchanges.remove(&message.sent_by);
         }
         exchange.replies ^= !message.link.from.is_client();
         self.exchanges.insert(label, exchange);
