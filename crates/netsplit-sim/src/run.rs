@@ -286,6 +286,16 @@ pub trait Run {
     fn usage(&self) -> Vec<Usage> {
         Vec::new()
     }
+    /// The server that a client's next request goes to, if it reconnects and is cut off from its home.
+    #[doc(hidden)]
+    fn reconnects_to(&self, _client: NodeId) -> Option<NodeId> {
+        None
+    }
+    /// `x=A`, if a server is running and that says all that it stores.
+    #[doc(hidden)]
+    fn only_value(&self, _server: NodeId) -> Option<String> {
+        None
+    }
     /// A server's load in each of the last whole seconds, at most 60 and oldest first; empty without a graph.
     #[doc(hidden)]
     fn series(&self, _server: NodeId) -> Vec<Sample> {

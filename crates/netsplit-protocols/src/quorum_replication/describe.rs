@@ -50,6 +50,10 @@ macro_rules! describe {
                 views::server::view(Self::config(config), Self::options(config), id, server, disk.live)
             }
 
+            fn only_value(config: &Self::Config, server: &Server, disk: &Self::Disk) -> Option<String> {
+                views::server::only_value(views::server::kept(Self::config(config), server, disk))
+            }
+
             fn role(_config: &Self::Config, server: Option<&Server>) -> u16 {
                 views::server::role(server)
             }

@@ -32,6 +32,10 @@ impl Describe for Register {
         crate::papers::REGISTER
     }
 
+    fn only_value(_config: &Config, _server: &Server, disk: &Self::Disk) -> Option<String> {
+        views::server::only_value(disk)
+    }
+
     fn most_requests() -> Option<u32> {
         None
     }

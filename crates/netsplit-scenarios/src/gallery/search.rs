@@ -2,10 +2,12 @@
 
 /// A search query. Every word in it must match.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[deprecated(note = "the gallery ranks its results instead; `also_called` has the synonyms")]
 pub struct Wanted {
     words: Vec<String>,
 }
 
+#[expect(deprecated)]
 impl Wanted {
     /// Parses space-separated words, ignoring case.
     pub fn new(words: &str) -> Self {
@@ -76,6 +78,7 @@ mod tests {
     }
 
     #[test]
+    #[expect(deprecated)]
     fn an_exact_query_needs_every_word() {
         assert!(Wanted::new("Stale reads").finds("", &["A stale read"]));
         assert!(!Wanted::new("stale zebra").finds("", &["A stale read"]));

@@ -28,10 +28,4 @@ impl Rule {
     pub fn refuses_order(&self) -> bool {
         self.name.starts_with("refuse-order")
     }
-
-    /// Whether its sentence is the reason why an accepted order is given up. Such a rule has a mark.
-    #[doc(hidden)]
-    pub fn abandons_order(&self) -> bool {
-        self.name.starts_with("abandon-order")
-    }
 }

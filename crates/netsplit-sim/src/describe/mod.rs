@@ -503,6 +503,11 @@ pub trait Describe: Protocol {
     fn usage(_world: &World<Self>, _now: SimTime) -> Vec<graph::Usage> {
         Vec::new()
     }
+    /// `x=A`, if that says all that a server stores.
+    #[doc(hidden)]
+    fn only_value(_config: &Self::Config, _server: &Self::Server, _disk: &Self::Disk) -> Option<String> {
+        None
+    }
     /// A server's load in each of the last whole seconds before `now`, oldest first.
     #[doc(hidden)]
     fn series(_world: &World<Self>, _now: SimTime, _id: NodeId) -> Vec<graph::Sample> {

@@ -197,6 +197,15 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
         self.timeline.here.past_usage.added_to(P::usage(self.world(), self.now()))
     }
 
+    fn reconnects_to(&self, client: NodeId) -> Option<NodeId> {
+        self.kernel().reconnected(client, SimTime(self.now().0 + 1))
+    }
+
+    fn only_value(&self, server: NodeId) -> Option<String> {
+        let world = self.world();
+        P::only_value(world.config_of(server), world.server(server)?, world.disk(server))
+    }
+
     fn series(&self, server: NodeId) -> Vec<Sample> {
         P::series(self.world(), self.now(), server)
     }

@@ -115,9 +115,9 @@ impl Kernel {
         NodeId::server(draw.below(u64::from(self.fixed.topology.servers)) as u16)
     }
 
-    /// The server that a client reconnects to, if it does so and is cut off from its home.
-    fn reconnected(&self, client: NodeId) -> Option<NodeId> {
-        self.fixed.extension.reconnect_after.filter(|after| self.now > *after)?;
+    /// The server that a client uses for a request at this time, if it reconnects and is cut off from its home.
+    pub(crate) fn reconnected(&self, client: NodeId, at: SimTime) -> Option<NodeId> {
+        self.fixed.extension.reconnect_after.filter(|after| client.is_client() && at > *after)?;
         let home = self.fixed.setup.clients[usize::from(client.index())].home.unwrap_or(NodeId::server(0));
         let reaches = |server: &NodeId| {
             let link = Link::new(client, *server);
@@ -137,7 +137,7 @@ impl Kernel {
     pub(super) fn request(&mut self, client: NodeId, mut request: Request, report: &mut StepReport) -> bool {
         let (row, invoked, now) = (self.rows, self.step, self.now);
         let group = self.group(client, &request);
-        request.via = request.via.or_else(|| self.reconnected(group.client));
+        request.via = request.via.or_else(|| self.reconnected(group.client, self.now));
         if !request.has_arrived {
             request.has_arrived = true;
             self.telemetry_mut().arrive(group, Moment { step: invoked, time: now });

@@ -86,6 +86,7 @@ pub fn results(label: &Label) -> Content {
 }
 
 /// The client's last operation and its status, in one line below it. The label is kept inside the board.
+#[deprecated(note = "`picture` draws a whole stage, with labels that avoid each other")]
 pub fn operation(picture: &ClientPicture, sizes: &Sizes, board: &Board) -> Content {
     if picture.answer == Answer::Idle {
         return Content::Nothing;

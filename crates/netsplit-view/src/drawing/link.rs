@@ -35,6 +35,7 @@ pub fn line(picture: &LinkPicture, a: Point, b: Point) -> Vec<Content> {
 }
 
 /// The link's label, placed short of the middle because all diagonals of a ring cross there.
+#[deprecated(note = "`picture` draws a whole stage, with labels that avoid each other")]
 pub fn note(picture: &LinkPicture, a: Point, b: Point) -> Content {
     if picture.label.is_empty() {
         return Content::Nothing;

@@ -42,6 +42,7 @@ pub fn claims(run: &dyn Run, account: &Account, what: Consistency, standing: Sta
 }
 
 /// The claims for a long history without a violation, given the counts of answered and unanswered operations.
+#[deprecated(note = "the page and the terminal show the summary of a run instead")]
 pub fn claims_without_violation(run: &dyn Run, what: Consistency, counts: (usize, usize)) -> Vec<Chip> {
     [plain(Mood::Good, &words::none_so_far(what, counts))].into_iter().chain(replicas(run)).collect()
 }

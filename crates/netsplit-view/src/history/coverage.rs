@@ -78,6 +78,7 @@ impl<'a> Coverage<'a> {
 }
 
 /// Checks the first part of a history that is too long to keep, to completion. `None` for any other history.
+#[deprecated(note = "the page and the terminal show the summary of a run instead")]
 pub fn early_verdict(run: &dyn Run, scenario: &Scenario) -> Option<Chip> {
     let coverage = Coverage::of(run);
     let what = judge::shown_claim(scenario).filter(|_| coverage.is_partial)?;

@@ -65,6 +65,7 @@ impl Tag {
     }
 
     /// Translates the element to a point and rotates it by `degrees`.
+    #[deprecated(note = "set the attribute `transform`")]
     pub fn at_turned(self, place: Point, degrees: f64) -> Self {
         self.set("transform", &(translate(place) + rotate(degrees).as_str()))
     }

@@ -36,6 +36,13 @@ impl Board {
         Self { element: StageSize { width, height }, origin: Point::new(0.0, top), size }
     }
 
+    /// The heights of the rows above and below the box, as the variables of `stage_rows.css`.
+    #[doc(hidden)]
+    pub fn row_style(&self) -> String {
+        let (head, foot) = (self.origin.y - PADDING, self.element.height - self.origin.y - self.size.height);
+        format!("--head-height: {}px; --foot-height: {}px", head.round() as u32, foot.round() as u32)
+    }
+
     /// Converts a stage point to element pixels.
     pub fn to_px(&self, p: Point) -> Point {
         self.origin + self.size.to_px(p)
@@ -69,7 +76,7 @@ impl Board {
     }
 }
 
-/// The heights of the rows above and below the drawing. `stage_rows.css` has the same breakpoints.
+/// The heights of the rows above and below the drawing.
 pub(crate) fn rows(StageSize { width, height }: StageSize) -> (f64, f64) {
     match height {
         ..240.0 => (28.0, 4.0),

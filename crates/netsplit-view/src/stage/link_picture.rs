@@ -91,7 +91,7 @@ fn merged(
     pairs: &[(NodeId, [LinkState; 2])],
 ) -> Option<LinkPicture> {
     if !pairs.iter().any(|&(b, [forward, backward])| {
-        is_drawn(scene, a, b, forward, backward) || reconnects_to(run, &scene.layout, b) == Some(a)
+        is_drawn(scene, a, b, forward, backward) || run.reconnects_to(b) == Some(a)
     }) {
         return None;
     }
@@ -102,14 +102,6 @@ fn merged(
         ..both[way]
     });
     Some(picture(run, scene, Link::new(a, b), forward, backward))
-}
-
-/// The server that a client uses while it is cut off from its home: as in the kernel, the first that it reaches.
-fn reconnects_to(run: &dyn Run, layout: &Layout, client: NodeId) -> Option<NodeId> {
-    run.extension().reconnect_after.filter(|after| client.is_client() && run.now() >= *after)?;
-    let reaches =
-        |server: &NodeId| !run.is_cut(Link::new(client, *server)) && !run.is_cut(Link::new(*server, client));
-    run.topology().servers().find(reaches).filter(|_| !reaches(&layout.home(client)))
 }
 
 fn is_drawn(scene: &Scene, a: NodeId, b: NodeId, forward: LinkState, backward: LinkState) -> bool {

@@ -36,7 +36,7 @@ pub mod wall_picture;
 pub mod words_place;
 
 use netsplit_sim::describe::{About, MessageKind, Role, Tone};
-use netsplit_sim::id::{NodeId, Step};
+use netsplit_sim::id::Step;
 use netsplit_sim::run::Run;
 
 use self::link_picture::LinkPicture;
@@ -70,22 +70,10 @@ pub fn stage(run: &dyn Run, scene: &Scene) -> StagePicture {
     round(nodes.collect(), clients.collect(), run, scene)
 }
 
-/// Updates `before`, the stage at step `from`, after the same run has advanced with the same scene. Unchanged
-/// participants are reused, because describing a long log is slow.
-pub fn stage_after(before: &StagePicture, from: Step, run: &dyn Run, scene: &Scene) -> StagePicture {
-    if scene.layout.diagram().is_some() || scene.layout.plan().is_some() {
-        return stage(run, scene);
-    }
-    let kept = |id: NodeId| run.changed_at(id) <= from;
-    let nodes = before.nodes.iter().map(|old| match old.id {
-        id if kept(id) => old.clone(),
-        id => node_picture::node(run, scene, id),
-    });
-    let clients = before.clients.iter().map(|old| match old.id {
-        id if kept(id) && !scene.layout.is_group(id) => old.clone(),
-        id => node_picture::client(run, scene, id),
-    });
-    round(nodes.collect(), clients.collect(), run, scene)
+/// The same as [`stage`].
+#[deprecated(note = "use `stage`")]
+pub fn stage_after(_before: &StagePicture, _from: Step, run: &dyn Run, scene: &Scene) -> StagePicture {
+    stage(run, scene)
 }
 
 /// Completes the stage around the given participants.
@@ -126,6 +114,7 @@ pub fn legend(about: &About) -> Vec<LegendItem> {
 
 /// The legend limited to what this run has used so far: server roles, and the message kinds sent in the known
 /// part of the run. It therefore grows but never flickers.
+#[deprecated(note = "use `legend`")]
 pub fn legend_so_far(run: &dyn Run) -> Vec<LegendItem> {
     let mut unlettered: Vec<u16> = run.topology().clients().map(|id| run.node(id).role).collect();
     // In a graph, a server in the first role shows no letter.

@@ -191,7 +191,9 @@ pub fn node(run: &dyn Run, scene: &Scene, id: NodeId) -> NodePicture {
     let role = role(run, &view);
     let clock = clock(run, id);
     let sizes = scene.layout.sizes(scene.size);
-    let (badge, store) = match only_value(&view, sizes.node).filter(|_| status == Status::Up) {
+    // A single value stands inside the outline, where no wall can run through it.
+    let has_room = !id.is_client() && status == Status::Up && sizes.node >= LEAST_WITH_CAPTION;
+    let (badge, store) = match has_room.then(|| run.only_value(id)).flatten() {
         Some(value) => (value, StorePicture::Nothing),
         None => (view.badge.clone(), store(&view, sizes)),
     };
@@ -258,20 +260,6 @@ pub(crate) fn timeout_arc(run: &dyn Run, client: &ClientPicture) -> Option<Timer
     let timer = timers.into_iter().max_by_key(|timer| timer.due_at.since(timer.set_at))?;
     let name = run.about().timers.get(usize::from(timer.timer.0))?.name;
     Some(TimerArc { name, set_at: timer.set_at, due_at: timer.due_at })
-}
-
-/// `x=A` for a server that stores one key and whose badge repeats it, perhaps with a version. That stands inside
-/// its outline, where no wall can run through it.
-fn only_value(view: &NodeView, radius: f64) -> Option<String> {
-    let Some(Panel::Table(table)) = view.panels.first() else { return None };
-    let [row] = table.rows.as_slice() else { return None };
-    let [key, value, ..] = row.as_slice() else { return None };
-    let is_repeated =
-        view.badge == format!("{key} = {value}") || view.badge.starts_with(&format!("{value} ("));
-    // Two siblings are too long for a badge, but fit without their spaces.
-    let value = value.replace(" | ", "|");
-    let is_counted = value.len() <= 3 && view.badge == say!("keys: {keys}", keys = 1);
-    ((is_repeated || is_counted) && radius >= LEAST_WITH_CAPTION).then(|| format!("{key}={value}"))
 }
 
 fn store(view: &NodeView, sizes: Sizes) -> StorePicture {

@@ -108,6 +108,7 @@ pub struct WordsPlace<'board> {
 
 impl<'board> WordsPlace<'board> {
     /// Places the labels of these sides near their preferred positions. `walls` are the wall lines in pixels.
+    #[deprecated(note = "`picture` draws a whole stage, with labels that avoid each other")]
     pub fn new(
         picture: &StagePicture,
         sides: &[SideText],
@@ -119,6 +120,7 @@ impl<'board> WordsPlace<'board> {
     }
 
     /// The same for the stage of a layout, keeping clear of its region names.
+    #[deprecated(note = "`picture` draws a whole stage, with labels that avoid each other")]
     pub fn in_layout(
         picture: &StagePicture,
         sides: &[SideText],
@@ -317,9 +319,10 @@ mod tests {
                         .values()
                         .map(|sketch| wall_lines(sketch, &scene.layout, &board).line)
                         .collect();
-                    let mut words = WordsPlace::new(&picture, &picture.sides, &lines, &board, sizes);
+                    let labels = NodeLabels::of_servers(&picture, &board, sizes, Vec::new());
+                    let mut words = WordsPlace::around(&labels, &picture, &picture.sides, &lines, &board);
                     words.label(&lines[0], 170.0, 30.0);
-                    let nodes = NodeLabels::of_servers(&picture, &board, sizes, Vec::new()).taken.len();
+                    let nodes = labels.taken.len();
                     // Skip the middle of the wall, which is not a label.
                     let added = words.taken.iter().enumerate().skip(nodes);
                     for (place, own) in added.filter(|(_, area)| area.width > 100.0) {

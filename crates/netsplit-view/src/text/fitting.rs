@@ -7,6 +7,7 @@ const MOST: usize = 3;
 
 /// The claims that fit. Individual operations are dropped first, because their total is shown below them;
 /// conditions are never dropped.
+#[deprecated(note = "the page and the terminal show the summary of a run instead")]
 pub fn fitting(chips: &[Chip]) -> Vec<&Chip> {
     let is_single = |chip: &Chip| chip.mood == Mood::Waiting && chip.moment.is_some();
     let singles = chips.iter().filter(|chip| is_single(chip)).count();
@@ -23,6 +24,7 @@ pub fn fitting(chips: &[Chip]) -> Vec<&Chip> {
 }
 
 #[cfg(test)]
+#[expect(deprecated)]
 mod tests {
     use netsplit_sim::history::Moment;
 

@@ -44,11 +44,14 @@ pub enum Mood {
 }
 
 /// All claims at the cursor, with caveats last. `flaws` are the names of the enabled flaws.
+#[deprecated(note = "the page and the terminal show the summary of a run instead")]
+#[expect(deprecated)]
 pub fn chips<'a>(run: &dyn Run, flaws: impl IntoIterator<Item = &'a str>) -> Vec<Chip> {
     chips_with(run, flaws, Vec::new())
 }
 
 /// All claims, including those about the client history in `judged`, which also count its operations.
+#[deprecated(note = "the page and the terminal show the summary of a run instead")]
 pub fn chips_with<'a>(
     run: &dyn Run,
     flaws: impl IntoIterator<Item = &'a str>,

@@ -2,13 +2,13 @@
 
 use expect_test::expect_file;
 use netsplit_sim::describe::Mark;
-use netsplit_sim::id::{NodeId, TimerName};
+use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_view::geometry::Point;
 use netsplit_view::panels::describe_state::{describe_state, narration};
 use netsplit_view::panels::inspector;
 use netsplit_view::stage::node_picture::StorePicture;
-use netsplit_view::stage::{StagePicture, legend_so_far, stage, stage_after, wall, wall_picture};
+use netsplit_view::stage::{StagePicture, stage, wall, wall_picture};
 use netsplit_view::summary::Summary;
 use netsplit_view::text::sentence::headline;
 
@@ -112,28 +112,6 @@ fn a_preview_shows_what_the_raised_wall_then_shows() {
 }
 
 #[test]
-fn what_is_kept_of_the_last_picture_is_what_a_new_one_shows() {
-    let mut story = stories::walled_off();
-    for what in [
-        Intervention::Pause(NodeId::server(2)),
-        Intervention::ClockDrift(NodeId::server(3), 20_000),
-        Intervention::Crash(NodeId::server(4), CrashKind::LoseUnsynced),
-        Intervention::Resume(NodeId::server(2)),
-        Intervention::FireTimer(NodeId::server(1), TimerName(0)),
-        Intervention::Restart(NodeId::server(4)),
-    ] {
-        let (mut before, mut from) = (picture(&story), story.run.step());
-        story.does(what.clone());
-        for _ in 0..60 {
-            story.run.step_forward().expect("it steps");
-            before = stage_after(&before, from, &*story.run, &story.scene);
-            from = story.run.step();
-            assert_eq!(before, picture(&story), "after {what:?}, at step {from:?}");
-        }
-    }
-}
-
-#[test]
 fn moving_a_node_never_changes_what_is_cut() {
     let mut story = stories::walled_off();
     let before = picture(&story);
@@ -194,8 +172,11 @@ fn the_inspector_underlines_what_the_last_event_changed() {
 }
 
 #[test]
+#[expect(deprecated)]
 fn the_legend_grows_with_what_has_been_seen() {
-    let words = |story: &Story| legend_so_far(&*story.run).iter().map(|item| item.text).collect::<Vec<_>>();
+    let words = |story: &Story| {
+        netsplit_view::stage::legend_so_far(&*story.run).iter().map(|item| item.text).collect::<Vec<_>>()
+    };
     let (early, late) = (words(&stories::beginning()), words(&stories::walled_off()));
     assert!(early.len() < late.len(), "{early:?}, {late:?}");
     let all = netsplit_view::stage::legend(stories::beginning().run.about());

@@ -145,7 +145,7 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
         .as_ref()
         .and_then(|summary| Some((CHECKERS.get().ok()?.verdicts)(summary, &props.app, props.side)));
     html! {
-        <div ref={controller.root.clone()} class={classes!("stage", shown.dim.blind.then_some("is-blind"))} data-tool={tool_name(props.tool)} onkeydown={on_key(controller)}
+        <div ref={controller.root.clone()} class={classes!("stage", shown.dim.blind.then_some("is-blind"))} style={controller.board.row_style()} data-tool={tool_name(props.tool)} onkeydown={on_key(controller)}
             onfocusin={on_focus(controller)} oncontextmenu={on_menu(controller)}>
             { head(note, shown.headline.as_ref(), shown.papers, verdicts) }
             <svg class={classes!("stage-svg", is_small.then_some("has-graph"))} role="group" aria-label={label}>

@@ -22,6 +22,9 @@ use crate::quorum_replication::store::Store;
 /// Maximum number of rows in a table.
 const MOST_ROWS: usize = 64;
 
+/// The length of a value that fits into a server.
+const SHORT: usize = 3;
+
 /// Builds the full view of a server.
 pub(in crate::quorum_replication) fn view(
     config: &Config,
@@ -85,13 +88,22 @@ pub(in crate::quorum_replication) fn role(server: Option<&Server>) -> u16 {
     }
 }
 
+/// The key and the value of a server that holds nothing else.
+fn only_entry(kept: &Kept) -> Option<(String, String)> {
+    let [key] = sorted(&kept.store)[..] else { return None };
+    kept.hints.is_empty().then(|| (shown_key(key), shown_object(&kept.store.get(key))))
+}
+
+/// Two siblings are too long for a badge, but fit without their spaces.
+pub(in crate::quorum_replication) fn only_value(kept: &Kept) -> Option<String> {
+    let (key, value) = only_entry(kept)?;
+    let value = value.replace(" | ", "|");
+    (value.len() <= SHORT).then(|| format!("{key}={value}"))
+}
+
 /// `x = B` while the server has one short value and no hints, and otherwise how many it has of each.
 fn badge(options: &Options, kept: &Kept) -> String {
-    if kept.hints.is_empty()
-        && let [row] = contents(&kept.store).rows.as_slice()
-        && let [key, value, ..] = row.as_slice()
-        && value.len() <= 3
-    {
+    if let Some((key, value)) = only_entry(kept).filter(|(_, value)| value.len() <= SHORT) {
         return format!("{key} = {value}");
     }
     match kept.hints.len() {

@@ -59,6 +59,11 @@ fn badge(config: &Config, disk: &Disk) -> String {
     }
 }
 
+pub(in crate::register) fn only_value(disk: &Disk) -> Option<String> {
+    let (key, state) = disk.store.first_key_value().filter(|_| disk.store.len() == 1)?;
+    Some(format!("{}={}", shown_key(*key), shown_reading(state).replace(" | ", "|")))
+}
+
 fn named_keys(config: &Config, disk: &Disk) -> Vec<Field> {
     let held = NAMED_KEYS.iter().filter(|(key, _)| *key == 0 || disk.store.contains_key(key));
     held.map(|(key, name)| {

@@ -191,6 +191,7 @@ pub fn turned(sketch: &Sketch, size: StageSize, angle: f64) -> Sketch {
 }
 
 /// The wall rotated about its middle so that the dragged handle points at `to`.
+#[deprecated(note = "use `turned`")]
 pub fn turned_towards(sketch: &Sketch, size: StageSize, handle: HandleKind, to: Point) -> Sketch {
     let Some(held) = handles(sketch).into_iter().find(|h| h.kind == handle) else {
         return sketch.clone();
@@ -221,6 +222,7 @@ fn mapped(sketch: &Sketch, place: impl Fn(Point) -> Point) -> Sketch {
 }
 
 /// Returns whether a wall has been dragged off the stage, which removes it.
+#[deprecated(note = "use `Board::is_off`")]
 pub fn is_off_stage(sketch: &Sketch) -> bool {
     let path = extended_path(sketch);
     !path.windows(2).any(|pair| geometry::clipped(pair[0], pair[1], -10.0).is_some())

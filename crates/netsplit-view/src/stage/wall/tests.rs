@@ -79,6 +79,7 @@ fn a_turned_wall_looks_turned_by_that_much_on_an_oblong_stage() {
 }
 
 #[test]
+#[expect(deprecated)]
 fn a_wall_dragged_by_its_end_points_there() {
     let size = StageSize::default();
     let sketch = down_the_middle(false);
@@ -89,6 +90,7 @@ fn a_wall_dragged_by_its_end_points_there() {
 }
 
 #[test]
+#[expect(deprecated)]
 fn a_wall_dragged_away_is_off_stage() {
     let sketch = down_the_middle(false);
     assert!(!is_off_stage(&sketch));
@@ -119,6 +121,7 @@ fn a_shaky_stroke_becomes_a_short_sketch() {
 }
 
 #[test]
+#[expect(deprecated)]
 fn hostile_sketches_do_no_harm() {
     for path in [vec![], vec![(0, 0)], vec![(7, 7); 5], vec![(i32::MAX, i32::MIN), (i32::MIN, i32::MAX)]] {
         for shape in [WallShape::Line, WallShape::Stroke, WallShape::Lasso] {
