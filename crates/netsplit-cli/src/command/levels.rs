@@ -17,6 +17,7 @@ acknowledged write: never (fresh), only one from another region (local), or even
 The write and the read both happen during the situation, with no repair in between.";
 
 pub(super) fn levels(out: &mut dyn Write) -> Result<Exit> {
+    writeln!(out, "{KEY}\n")?;
     let (mut cells, mut confirmed) = (0, 0);
     for regions in [2, 3] {
         let pairs = Vec::from_iter(
@@ -46,7 +47,7 @@ pub(super) fn levels(out: &mut dyn Write) -> Result<Exit> {
         columns::write(&rows, rows[0].len(), out)?;
         writeln!(out)?;
     }
-    writeln!(out, "{KEY}\nRuns confirm {confirmed} of {cells} cells.")?;
+    writeln!(out, "Runs confirm {confirmed} of {cells} cells.")?;
     Ok(if confirmed == cells { Exit::Fine } else { Exit::NotAsExpected })
 }
 
