@@ -6,17 +6,26 @@ use crate::{Kind, Map, Part};
 
 /// A call that the request can do without may take one part in this many of the time that its caller has.
 const PARTS_OF_TIMEOUT: u64 = 10;
+/// With a timeout of fewer mean service times, calls to a healthy part would fail too.
+const SERVICE_TIMES: u64 = 10;
 
 impl Map {
     /// The same parts, with settings that should let the one at `position` lose a server.
     pub fn remedied(&self, position: usize) -> Self {
         let mut map = self.clone();
         let part = &self.parts[position];
+        let working = self.reach(position).into_iter().map(|at| &self.parts[at]);
+        let needed: u64 =
+            working.filter(|it| it.kind.settings().contains(&"workers")).map(|it| it.time.0).sum();
         for caller in self.callers(&part.name) {
             let outer =
                 self.parts.iter().flat_map(|it| &it.calls).filter(|it| it.to == self.parts[caller].name);
             let patience = outer.map(|call| SimDuration(call.timeout.0 / PARTS_OF_TIMEOUT)).min();
-            avoid_dead_instances(&mut map.parts[caller], part, patience);
+            avoid_dead_instances(
+                &mut map.parts[caller],
+                part,
+                patience.filter(|it| it.0 / SERVICE_TIMES >= needed),
+            );
         }
         self.let_callers_move(&mut map.parts[position]);
         // It may have enough instances once its callers avoid the dead one.

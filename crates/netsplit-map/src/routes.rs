@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::{Kind, Map, Part};
+use crate::{Choice, Kind, Map, Part};
 
 /// All the traffic of a part.
 const WHOLE: u64 = 1 << 40;
@@ -93,7 +93,7 @@ fn divided(map: &Map, at: usize, is_read: bool, known: &mut [Option<Traffic>]) -
     }
     let mut is_served =
         part.kind.is_service() || part.is_cache_aside() || matches!(part.kind, Kind::Database | Kind::View);
-    let mut calls = Vec::new();
+    let (mut calls, mut has_first_choice) = (Vec::new(), false);
     for (call, target) in map.calls(at) {
         let (below, mut ends) = (traffic(map, target, is_read, known), BTreeMap::<usize, u64>::new());
         if below.is_served && call.carries(is_read, map.parts[target].kind) {
@@ -101,6 +101,10 @@ fn divided(map: &Map, at: usize, is_read: bool, known: &mut [Option<Traffic>]) -
             below.calls.iter().flatten().for_each(|(end, weight)| *ends.entry(*end).or_default() += weight);
             if ends.is_empty() && matches!(part.kind, Kind::Gateway | Kind::Users) {
                 ends.insert(target, WHOLE);
+            }
+            // A fallback serves the routes of the first choice.
+            if call.choice == Choice::AnyOf && std::mem::replace(&mut has_first_choice, true) {
+                ends.clear();
             }
         }
         calls.push((u64::from(call.share.unwrap_or(1)), ends));

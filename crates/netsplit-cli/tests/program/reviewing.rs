@@ -91,6 +91,7 @@ fn rare_routes_overload_and_delayed_jobs_are_not_passed_over() {
     let review = |rate| netsplit(&["review", &map, "--rate", rate]).out;
     assert!(review("1").contains("Too few requests to judge: Checkout, Search."));
     let usual = review("20");
+    assert!(usual.contains("any one of these is down: Worker."), "{usual}");
     assert!(usual.contains("of which 80 % are reads"), "{usual}");
     assert!(usual.contains("jobs are delayed") && !usual.contains("Too few"), "{usual}");
 
@@ -277,5 +278,19 @@ fn survivors_that_fall_behind_slowly_are_a_single_point() {
         let mut map: Value = serde_json::from_str(&document(20, &[part])).expect("it is JSON");
         map["map"]["parts"][0]["calls"] = json!([{ "to": "a", "timeout": "3s" }]);
         assert_eq!(answer("review", &map.to_string(), &[])["single_points"], singles);
+    }
+}
+
+#[test]
+fn a_remedy_shortens_a_timeout_only_if_the_healthy_part_can_meet_it() {
+    for (time, shortens) in [("5ms", true), ("100ms", false)] {
+        let ads = json!({ "name": "ads", "kind": "service", "time": time });
+        let review =
+            answer("review", &document(20, &[calling(&json!({ "to": "ads", "optional": true })), ads]), &[]);
+        let sentences = review["sentences"].to_string();
+        assert_eq!(
+            ["a: timeout 100ms", "ads: instances 2"].map(|it| sentences.contains(it)),
+            [shortens, !shortens]
+        );
     }
 }

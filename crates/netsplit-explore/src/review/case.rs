@@ -64,6 +64,10 @@ impl Case {
         matches!(self.target, Target::Node(_))
     }
 
+    pub(super) fn is_single_crash(&self) -> bool {
+        self.is_single() && self.fault == Fault::Crash
+    }
+
     /// It as a clause.
     pub fn title(&self) -> String {
         let who = &self.who;

@@ -60,15 +60,12 @@ pub struct RouteImpact {
 impl Impact {
     /// Whether one crashed server keeps a route failing.
     pub fn is_single_point(&self) -> bool {
-        self.case.is_single()
-            && self.case.fault == Fault::Crash
-            && self.routes.iter().any(|route| route.persists)
+        self.case.is_single_crash() && self.routes.iter().any(|route| route.persists)
     }
 
     /// Whether a longer crash might do that.
     pub(super) fn is_unsettled(&self) -> bool {
-        self.case.is_single()
-            && self.case.fault == Fault::Crash
+        self.case.is_single_crash()
             && !self.is_single_point()
             && self.routes.iter().any(|route| route.ends_slow)
     }

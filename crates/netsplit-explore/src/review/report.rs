@@ -77,6 +77,7 @@ impl Review {
             }
             names => Some(say!("Single points of failure: {names}.", names = names.join(", "))),
         });
+        conclusions.extend(stalled_jobs(&impacts));
         conclusions.extend(self.map.caveats(&single_points).into_iter().filter(|_| !impacts.is_empty()));
         let curable = Vec::from_iter(singles.iter().map(|impact| &impact.case).filter(|_| is_conclusive));
         let remedies = self.remedies(&curable, &survey, runner).await;
@@ -310,6 +311,14 @@ impl Impact {
             _ => all.join("; "),
         }
     }
+}
+
+/// Names the lone servers behind a broker. No request fails without them until the broker is full.
+fn stalled_jobs(impacts: &[Impact]) -> Option<String> {
+    let lone =
+        impacts.iter().filter(|it| it.case.is_single_crash() && it.delays_jobs && !it.is_single_point());
+    let names = Vec::from_iter(lone.map(|it| it.case.name.as_str())).join(", ");
+    (!names.is_empty()).then(|| say!("Jobs are delayed while any one of these is down: {names}.", names))
 }
 
 fn fate(routes: &[&RouteImpact]) -> Option<String> {

@@ -172,8 +172,12 @@ impl Sizing {
         let p99 = all.percentile(P99).map_or_else(|| "–".to_owned(), |time| time.to_string());
         let sentence = if is_enough {
             let spares = self.about_spares(&candidate.spares);
-            [say!("{rate} requests a second have a p99 of {p99} with: {sizes}.", rate, p99, sizes), spares]
-                .join(" ")
+            [
+                say!("{rate} requests a second have a p99 of {p99} with: {sizes}.", rate, p99, sizes),
+                spares,
+                say!("Review this size to try faults at that rate.").to_owned(),
+            ]
+            .join(" ")
         } else if let Some(name) = &self.slow_view {
             say!("{name} cannot apply its events at that rate, and has only one instance.", name)
         } else if let Some(error) = problem(point) {

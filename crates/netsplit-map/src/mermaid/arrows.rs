@@ -46,6 +46,11 @@ impl Draft {
                 !is_given && draft.kind(arrow.to) == Kind::Worker && draft.sources(arrow.to).any(is_between);
             is_shortcut.then(|| Fate::Doubtful(Role::Skipped, say!("its jobs go through the queue")))
         });
+        self.decide(|draft, Link { arrow, is_given, .. }| {
+            let publishes = draft.kind(arrow.from) == Kind::Service && draft.kind(arrow.to).is_broker();
+            (publishes && arrow.is_dotted && !is_given)
+                .then(|| Fate::Doubtful(Role::Call, say!("it is dotted, but the request waits for it")))
+        });
         self.decide(|draft, link| Some(Fate::Doubtful(Role::Skipped, draft.obstacle(link.arrow)?)));
     }
 

@@ -14,6 +14,7 @@ impl Draft {
                 let (whole, part) = (self.pieces[whole].part.clone(), &mut self.pieces[at].part);
                 part.set_copies(whole.copies());
                 part.managed = whole.managed;
+                part.assume_size(whole.is_size_assumed());
             } else if self.kind(at) != Kind::Users && self.pieces[at].origin != Origin::Saved {
                 self.count_machines(at);
             }

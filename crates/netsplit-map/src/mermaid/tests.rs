@@ -80,6 +80,7 @@ fn guards_dead_ends_and_unequal_copies_are_doubtful() {
         ("user --> api -.-> mail", "api → mail"),
         ("user --> api --> db; worker --> db", "worker"),
         ("user --> api --> proxy", "proxy"),
+        ("user --> api -.-> kafka --> worker", "api → kafka"),
         ("user --> api -.-> db", "api → db"),
         ("user --> api --> tasks --> worker", "tasks → worker"),
         ("user --> api --> cache", "cache"),

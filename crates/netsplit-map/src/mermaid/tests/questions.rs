@@ -106,3 +106,10 @@ fn prose_is_no_part() {
         Ok(import(chart).expect("it is valid"))
     );
 }
+
+#[test]
+fn a_fallback_has_no_routes_of_its_own() {
+    let map =
+        answered("user --> api --> a[Main gateway] --> x; api -->|fallback| b[Spare gateway] --> y", &[]).map;
+    assert_eq!(crate::Routes::of(&map).ends, Vec::from_iter(map.position("x")));
+}
