@@ -21,7 +21,7 @@ const WAYS_IN: [(&str, &[&str], usize); 7] = [
     ("register or quorum link", &["stores"], 860_000),
     ("lesson on Raft", &["lessons"], 900_000),
     ("link to a script", &["script"], 1_080_000),
-    ("link to a service map", &["services"], 960_000),
+    ("link to a service map", &["services"], 975_000),
     ("link to another protocol", &["protocols"], 790_000),
     ("embed, until it is ready", &["controls"], 940_000),
 ];

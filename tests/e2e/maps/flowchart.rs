@@ -35,6 +35,7 @@ async fn a_pasted_flowchart_is_corrected_reviewed_and_sized() {
         assert_eq!(violations(&page).await, [""; 0]);
 
         page.click("button(/^Orders crashes$/)").await;
+        page.until("the stage has its rows", "all('.stage-foot')[0].offsetHeight === 32").await;
         says(".stage", "Unavailable: Checkout").await;
         page.click("button(/^Review$/)").await;
         says(".review-size", "Checkout.instances 2").await;

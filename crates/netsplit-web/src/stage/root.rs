@@ -7,7 +7,7 @@ use netsplit_parts::Missing;
 use netsplit_view::stage::display::missing_part;
 use netsplit_view::stage::flights::Motion;
 use netsplit_words::say;
-use web_sys::{FocusEvent, HtmlCanvasElement, KeyboardEvent};
+use web_sys::{FocusEvent, HtmlCanvasElement, HtmlElement, KeyboardEvent};
 use yew::prelude::{
     Callback, Html, MouseEvent, NodeRef, classes, component, hook, html, use_effect_with, use_force_update,
     use_memo, use_mut_ref, use_node_ref, use_reducer_eq,
@@ -44,6 +44,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let (width, height) = size.unwrap_or((1_044.0, 582.0));
     let is_pane = props.app.read(|model| model.sides().versus().is_some());
     let board = if is_pane { Board::of_pane(width, height) } else { Board::new(width, height) };
+    use_row_heights(&root, board);
     let hand = use_reducer_eq(Hand::default);
     let motion = if props.still { Motion::Slots } else { Motion::Glide };
     let moving = match hand.preview {
@@ -80,6 +81,16 @@ pub fn Stage(props: &StageProps) -> Html {
     // Measuring the stage forces a layout, so nothing is drawn until it has been measured.
     let layers = Layers { controller: &controller, shown: &shown, look: &look, selection: props.selection };
     stage(props, &layers, size.is_some(), canvas)
+}
+
+/// The content security policy forbids a `style` attribute.
+#[hook]
+fn use_row_heights(root: &NodeRef, board: Board) {
+    use_effect_with((root.clone(), board), |(root, board)| {
+        if let Some(stage) = root.cast::<HtmlElement>() {
+            stage.style().set_css_text(&board.row_style());
+        }
+    });
 }
 
 /// Returns whether the run can be drawn. If that needs a missing part, this loads it and renders again.
@@ -145,7 +156,7 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
         .as_ref()
         .and_then(|summary| Some((CHECKERS.get().ok()?.verdicts)(summary, &props.app, props.side)));
     html! {
-        <div ref={controller.root.clone()} class={classes!("stage", shown.dim.blind.then_some("is-blind"))} style={controller.board.row_style()} data-tool={tool_name(props.tool)} onkeydown={on_key(controller)}
+        <div ref={controller.root.clone()} class={classes!("stage", shown.dim.blind.then_some("is-blind"))} data-tool={tool_name(props.tool)} onkeydown={on_key(controller)}
             onfocusin={on_focus(controller)} oncontextmenu={on_menu(controller)}>
             { head(note, shown.headline.as_ref(), shown.papers, verdicts) }
             <svg class={classes!("stage-svg", is_small.then_some("has-graph"))} role="group" aria-label={label}>
