@@ -131,7 +131,7 @@ fn span(after: SimTime, by: Option<SimTime>) -> String {
 
 fn ending(outcome: &ExpectedOutcome) -> String {
     match outcome {
-        ExpectedOutcome::Ok => "happens".to_owned(),
+        ExpectedOutcome::Ok => "succeeds".to_owned(),
         ExpectedOutcome::OkWith(value) => format!("returns {}", shown_value(*value)),
         ExpectedOutcome::OkWithMany(numbers) => format!("returns {}", format::shown_numbers(numbers)),
         ExpectedOutcome::Fail => "does not take effect".to_owned(),

@@ -23,6 +23,7 @@ fn single_points_are_the_parts_whose_routes_stay_down_and_each_row_has_its_run()
     );
     assert_eq!((&all["routes"][0]["route"], &all["routes"][1]), (&json!("Search x2"), &Value::Null));
 
+    assert!(review["sentences"].to_string().contains("lost acknowledged writes: DB."));
     let worst = &review["rows"][0];
     assert_eq!((&worst["target"], &worst["violated"]), (&json!("DB"), &json!(["nothing-lost"])));
     assert_eq!(netsplit(&["run", worst["link"].as_str().expect("it has one")]).code, 1);

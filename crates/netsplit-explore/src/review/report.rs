@@ -77,7 +77,7 @@ impl Review {
             }
             names => Some(say!("Single points of failure: {names}.", names = names.join(", "))),
         });
-        conclusions.extend(stalled_jobs(&impacts));
+        conclusions.extend(other_harm(&impacts));
         conclusions.extend(self.map.caveats(&single_points).into_iter().filter(|_| !impacts.is_empty()));
         let curable = Vec::from_iter(singles.iter().map(|impact| &impact.case).filter(|_| is_conclusive));
         let remedies = self.remedies(&curable, &survey, runner).await;
@@ -313,12 +313,17 @@ impl Impact {
     }
 }
 
-/// Names the lone servers behind a broker. No request fails without them until the broker is full.
-fn stalled_jobs(impacts: &[Impact]) -> Option<String> {
-    let lone =
-        impacts.iter().filter(|it| it.case.is_single_crash() && it.delays_jobs && !it.is_single_point());
-    let names = Vec::from_iter(lone.map(|it| it.case.name.as_str())).join(", ");
-    (!names.is_empty()).then(|| say!("Jobs are delayed while any one of these is down: {names}.", names))
+/// What the crash of one server does although requests go on.
+fn other_harm(impacts: &[Impact]) -> impl Iterator<Item = String> {
+    let names = |holds: fn(&Impact) -> bool| {
+        let crashes = impacts.iter().filter(|it| it.case.is_single_crash() && holds(it));
+        Some(Vec::from_iter(crashes.map(|it| it.case.name.as_str())).join(", ")).filter(|it| !it.is_empty())
+    };
+    let lost = names(Impact::loses_data)
+        .map(|names| say!("A failover has lost acknowledged writes: {names}.", names));
+    let delayed = names(|it| it.delays_jobs && !it.is_single_point())
+        .map(|names| say!("Jobs are delayed while any one of these is down: {names}.", names));
+    lost.into_iter().chain(delayed)
 }
 
 fn fate(routes: &[&RouteImpact]) -> Option<String> {
