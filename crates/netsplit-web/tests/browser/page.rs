@@ -52,5 +52,6 @@ async fn nothing_on_the_page_has_a_style_attribute() {
     let page = Page::open(&format!("#scenario={FIRST}&t=900000")).await;
     page.click(".crumb");
     page.until("the gallery opens", || page.has(".chapters")).await;
-    assert!(!page.has("[style]"), "a strict policy would block it");
+    // The stage gets its row heights through the CSS object model, which the policy allows.
+    assert!(!page.has("[style]:not(.stage)"), "a strict policy would block it");
 }
