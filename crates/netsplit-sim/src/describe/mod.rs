@@ -74,7 +74,7 @@ pub struct About {
     /// Whether an operation may specify how many replicas must respond; see
     /// [`Operation::replicas`](crate::history::Operation::replicas).
     pub replica_choice: bool,
-    /// The orders that a server accepts; [`OrderName`](crate::id::OrderName) is an index into this.
+    /// The orders that a server accepts; [`OrderName`] is an index into this.
     pub orders: &'static [Order],
     /// The ways to tamper with an in-flight message; [`TamperName`](crate::id::TamperName) is an index into this.
     pub tampers: &'static [Tampering],
