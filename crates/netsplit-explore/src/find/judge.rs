@@ -7,7 +7,7 @@ use netsplit_checkers::verdict::{Consistency, Verdict};
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::document::expectation::{Claim, Expectation};
 use netsplit_scenarios::edit::code;
-use netsplit_scenarios::exercise::has_deadline;
+use netsplit_scenarios::exercise::deadline;
 use netsplit_scenarios::expect::{Tally, missing_now};
 use netsplit_scenarios::faults::whole_faults::is_fault;
 use netsplit_scenarios::registry::blind_spots::check_status;
@@ -83,7 +83,7 @@ impl Judge {
     pub(super) fn at_end(&mut self, run: &dyn Run, scenario: &Scenario) -> Option<Met> {
         self.is_undecided |= self.has_unchecked_property(run, scenario);
         let calm = run.script().iter().rfind(|entry| is_fault(&entry.what)).map_or(SimTime::ZERO, |it| it.at);
-        let grace = || if has_deadline(scenario) { SimDuration::ZERO } else { GRACE };
+        let grace = || if deadline(scenario).is_some() { SimDuration::ZERO } else { GRACE };
         let stalled =
             |judge: &Self| judge.violation(run, |_, at| judge.judges_liveness && at >= calm + grace());
         match &self.goal {

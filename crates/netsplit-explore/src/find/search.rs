@@ -100,7 +100,7 @@ pub struct Search {
     /// The steps of all walks of one run together.
     pub(super) walk_steps: usize,
     pub(super) has_leaders: bool,
-    /// Whether it is an exercise that must recover from walls, however long they have stood.
+    /// Whether it is an exercise that must recover from walls by a deadline, however long they have stood.
     pub(super) has_outages: bool,
     /// The [deadline](exercise::deadline) of an exercise.
     pub(super) deadline: Option<(SimDuration, SimTime)>,
@@ -153,12 +153,13 @@ impl Search {
                 .map(|first| Operation::cas(first.key, Value::Absent, 1)),
         );
         operations.retain(|operation| run.about().functions.contains(&operation.function));
+        let deadline = exercise::deadline(&base.scenario);
         Ok(Self {
             fewest_servers: base.scenario.nodes.min(if can_shrink { SMALL_CLUSTER } else { u16::MAX }),
             timeout,
             operations,
             has_leaders: run.about().roles.iter().any(|role| role.tone == Tone::Lead),
-            has_outages: exercise::has_checks(&base.scenario)
+            has_outages: deadline.is_some()
                 && faults_for_liveness
                     .as_ref()
                     .is_some_and(|faults: &FaultTypes| faults.contains(&FaultType::Wall)),
@@ -166,7 +167,7 @@ impl Search {
             retry_wait: service_map::retry_wait(&base.scenario)
                 .map_or(SimDuration::ZERO, |wait| wait.clamp(RETRY_WAIT[0], RETRY_WAIT[1])),
             statements: code::statements(&base.scenario),
-            deadline: exercise::deadline(&base.scenario),
+            deadline,
             has_only_walks: false,
             seed: options.seed,
             base,

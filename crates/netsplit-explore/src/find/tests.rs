@@ -5,6 +5,7 @@ use netsplit_scenarios::open::open;
 use netsplit_sim::id::Step;
 use netsplit_sim::intervention::Intervention;
 
+use super::scheduler::Method;
 use super::simpler::Edit;
 use super::{FaultType, Finding, Goal, Options, Results, Search};
 use crate::sweep::Shard;
@@ -208,4 +209,14 @@ fn a_map_charges_twice_after_one_fault_unless_the_call_has_an_idempotency_key() 
     let fixed = wanting(&checkout(r#", "idempotency_key": true"#), "failure");
     assert_eq!(fixed.retry(&shrunk).expect("the run still applies").finish().finding, None);
     assert_eq!(found(&fixed, 500), None);
+}
+
+#[test]
+fn only_an_exercise_with_a_deadline_gets_long_outages() {
+    let has_outages = |deadline: &str| {
+        let text = format!("fn start() {{}}\n// CHECKS\n{deadline}\nfn finally_done(nodes) {{ true }}");
+        let search = wanting(&script(&text), "failure");
+        (0..100).any(|number| Method::of(&search, number) == Method::Outages)
+    };
+    assert_eq!(["", "const FINALLY_WITHIN = 3000;"].map(has_outages), [false, true]);
 }

@@ -176,22 +176,15 @@ fn split_at_checks(script: &str) -> Option<(&str, &str)> {
 }
 
 /// Whether a scenario runs a script that has the checks of an exercise.
-#[doc(hidden)]
-pub fn has_checks(scenario: &Scenario) -> bool {
+fn has_checks(scenario: &Scenario) -> bool {
     code::text(scenario).is_some_and(|text| text.lines().any(|line| line.trim() == CHECKS))
 }
 
-/// The time that those checks allow after the last fault, and the earliest moment from which it counts.
+/// The time that an exercise's checks allow after the last fault, and the earliest moment from which it counts.
 #[doc(hidden)]
 pub fn deadline(scenario: &Scenario) -> Option<(SimDuration, SimTime)> {
     let millis = |name| source::constant(scenario, name)?.first()?.parse::<u32>().ok().map(u64::from);
     let [within, from] = outline::DEADLINE.map(millis);
     let within = within.filter(|_| has_checks(scenario))?;
     Some((SimDuration::from_millis(within), SimTime::from_millis(from.unwrap_or_default())))
-}
-
-/// Whether its checks set a deadline for their `finally_` properties.
-#[doc(hidden)]
-pub fn has_deadline(scenario: &Scenario) -> bool {
-    source::constant(scenario, outline::DEADLINE[0]).is_some() && has_checks(scenario)
 }
