@@ -18,6 +18,7 @@ const DEFINITE: [i64; 9] = [1, 10, 11, 12, 14, 20, 21, 22, 30];
 const SET_UP: [&str; 2] = ["init", "topology"];
 
 /// Returns whether the input consists of messages.
+#[deprecated(note = "`read` recognises the format by itself")]
 pub fn is_messages(text: &str) -> bool {
     matches!(Objects::of(text).advance(), Ok(Some((_, first))) if is_message(&first))
 }

@@ -58,6 +58,7 @@ use half::{RawRow, RowOrigin};
 use json::Objects;
 use keyed::Keying;
 use maelstrom::Clients;
+#[expect(deprecated, reason = "its path is released")]
 pub use maelstrom::is_messages;
 pub use nemesis::Band;
 use nemesis::Nemesis;

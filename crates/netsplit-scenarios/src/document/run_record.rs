@@ -65,6 +65,7 @@ impl RunRecord {
     }
 
     /// Maps an index in the kernel's schedule to the position in `script`.
+    #[deprecated(note = "use its inverse, `number_of`")]
     pub fn position_of(&self, scheduled: usize) -> Option<usize> {
         let mut heard = (0..self.script.len()).filter(|index| !self.script[*index].muted);
         heard.nth(scheduled)

@@ -97,6 +97,7 @@ impl Watch {
     }
 
     /// Walks to the end of the run.
+    #[deprecated(note = "use `walk`")]
     pub fn walk_to_end(&mut self) -> Result<(), Stopped> {
         self.walk((self.run.until(), Step(u64::MAX)), &|| true).map(drop)
     }

@@ -128,6 +128,7 @@ impl Telemetry {
     }
 
     /// Each group that has had a request, with the gap since its last answer.
+    #[deprecated(note = "use the measure `outage`, which also considers failed requests")]
     pub fn open_gaps(&self) -> impl Iterator<Item = (Group, Gap)> {
         self.open.iter().map(|(group, (gap, _))| (*group, *gap))
     }

@@ -73,6 +73,7 @@ impl Cone {
     }
 
     /// Returns whether tracing the past hit the limit or crossed evicted events.
+    #[deprecated(note = "`words` says so")]
     pub fn past_is_cut_short(&self) -> bool {
         self.past.cut_short
     }

@@ -28,6 +28,7 @@ pub enum End {
 
 impl End {
     /// Returns whether the message reached its destination's lane.
+    #[deprecated(note = "match on the variants")]
     pub fn is_arrival(self) -> bool {
         matches!(self, Self::Arrived | Self::Waited | Self::NobodyThere | Self::Queued | Self::QueueFull)
     }

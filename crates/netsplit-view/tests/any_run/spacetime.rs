@@ -90,13 +90,10 @@ fn check_arrows(name: &str, run: &dyn Run, picture: &SpaceTime) {
             assert!((arrow.from.y - from).abs() < 1e-9, "{name} {}", arrow.id);
             assert!((arrow.from.x - picture.scale.x_of(arrow.sent)).abs() < 1e-6, "{name} {}", arrow.id);
         }
+        let has_arrived =
+            matches!(arrow.end, End::Arrived | End::Waited | End::NobodyThere | End::Queued | End::QueueFull);
         let is_to_itself = arrow.id.link.from == arrow.id.link.to;
-        assert_eq!(
-            arrow.end.is_arrival() || is_to_itself,
-            (arrow.to.y - to).abs() < 1e-9,
-            "{name} {}",
-            arrow.id
-        );
+        assert_eq!(has_arrived || is_to_itself, (arrow.to.y - to).abs() < 1e-9, "{name} {}", arrow.id);
         assert!(arrow.to.x >= arrow.from.x, "{name} {} goes back", arrow.id);
         let points = [arrow.from].into_iter().chain(arrow.bends.iter().copied()).chain([arrow.to]);
         let way: Vec<f64> = points.map(|point| (point.y - from) * (to - from)).collect();

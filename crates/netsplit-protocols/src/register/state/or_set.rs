@@ -28,6 +28,7 @@ impl OrSet {
     }
 
     /// The elements, each with the addition that inserted it.
+    #[deprecated(note = "use `elements` and `seen`")]
     pub fn additions(&self) -> &[(Dot, i64)] {
         &self.elements
     }
