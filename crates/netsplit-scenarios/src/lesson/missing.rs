@@ -31,8 +31,8 @@ fn counted(run: &dyn Run, expectation: &Expectation, tally: &Tally) -> Option<St
         Expectation::Mark { kind, node, after, by, .. } => {
             let kind = told(kind.name());
             let what = match node {
-                Some(node) => say!("“{kind}” moments at {node}", kind, node),
-                None => say!("“{kind}” moments", kind),
+                Some(node) => say!("“{kind}” events at {node}", kind, node),
+                None => say!("“{kind}” events", kind),
             };
             what + span(*after, *by).as_str()
         }

@@ -54,10 +54,11 @@ impl Miss {
             }
             Self::SameSide => say!("The clients are on the same side. Part them to see more.").to_owned(),
             Self::TooFewServers if has_better_wall => {
-                say!("No side has enough servers to read and write.").to_owned()
+                say!("No side has enough servers for both reads and writes.").to_owned()
             }
             Self::TooFewServers => {
-                say!("No side has enough servers to read and write. Try other numbers below.").to_owned()
+                say!("No side has enough servers for both reads and writes. Try other numbers below.")
+                    .to_owned()
             }
         }
     }
