@@ -33,6 +33,15 @@ fn a_lesson_passes_or_has_its_problems_listed_by_line() {
 }
 
 #[test]
+fn all_missing_settings_are_named_at_once() {
+    let text = ["topic =", "level =", "scenario ="]
+        .iter()
+        .fold(LESSON.to_owned(), |text, key| text.replacen(key, "#", 1));
+    let called = netsplit(&["check-lesson", &file_with("incomplete.md", &text)]);
+    assert!(called.out.ends_with(": topic, level and scenario are missing\n"), "{called:?}");
+}
+
+#[test]
 fn only_the_teachers_copy_counts() {
     let file = file_with("teachers.md", LESSON);
     let eased = LESSON.replace("after = \"1s\", ", "").replace("1s crash:n1", "1s crash:n2");

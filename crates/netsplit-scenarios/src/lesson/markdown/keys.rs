@@ -13,12 +13,11 @@ pub(super) fn front(text: &str, line: usize) -> Read<Fields> {
     let known: Vec<_> = HEAD.iter().chain(&SETTING).copied().collect();
     let table = table(text, line, &known)?;
     let mut fields = Fields::new();
-    for name in ["title", "summary", "topic", "level", "minutes"] {
-        let value = table.get(name).ok_or_else(|| missing(line, name))?;
-        fields.insert(name.to_owned(), toml_json::json(name, value));
-    }
-    if !table.contains_key("scenario") {
-        return Err(missing(line, "scenario"));
+    require(&table, &["title", "summary", "topic", "level", "minutes", "scenario"], line)?;
+    for (name, value) in
+        ["title", "summary", "topic", "level", "minutes"].into_iter().filter_map(|it| table.get_key_value(it))
+    {
+        fields.insert(name.clone(), toml_json::json(name, value));
     }
     let may =
         table.get("may").map_or_else(|| json!(["faults", "requests"]), |may| toml_json::json("may", may));
@@ -79,6 +78,15 @@ pub(super) fn table(text: &str, line: usize, known: &[&str]) -> Read<toml::Table
             Err(error_at(line, format!("{key} is not valid here; expected one of {}", known.join(", "))))
         }
         None => Ok(table),
+    }
+}
+
+/// Names all missing keys at once, so that an author need not find them one by one.
+fn require(table: &toml::Table, names: &[&str], line: usize) -> Read<()> {
+    match &Vec::from_iter(names.iter().copied().filter(|name| !table.contains_key(*name)))[..] {
+        [] => Ok(()),
+        [name] => Err(missing(line, name)),
+        [others @ .., last] => Err(error_at(line, format!("{} and {last} are missing", others.join(", ")))),
     }
 }
 
