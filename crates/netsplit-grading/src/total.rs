@@ -118,6 +118,10 @@ impl Total {
         } else {
             lesson.points(met, made)
         };
+        if self.points > 0 && met + made == 0 {
+            self.notes
+                .push(say!("the point is only for handing in; written answers may be blank").to_owned());
+        }
     }
 
     fn add_mark(&mut self, mark: &Mark) {

@@ -85,3 +85,13 @@ fn a_lesson_without_goals_has_a_point_for_predicting_and_a_second_sheet_corrects
     let rows = marks(&[text], &files);
     assert_eq!(Vec::from_iter(rows.iter().map(|row| &row[..16])), ["Ada,Ada,,1,1,0,1", "Bob,Bob,,0,1,0,1"]);
 }
+
+#[test]
+fn a_point_that_needed_no_work_says_so() {
+    let start = EXAMPLE.split("```predict").next().expect("it has an introduction");
+    let text = format!("{start}```question\nask = \"Why?\"\n```\n");
+    assert_eq!(
+        marks(&[&text], &[handed_in(&link_to(&text), "Ada", |_| {})]),
+        ["Ada,Ada,,1,1,0,0,the point is only for handing in; written answers may be blank"]
+    );
+}
