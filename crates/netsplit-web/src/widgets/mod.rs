@@ -8,6 +8,7 @@ pub mod drawing;
 pub mod field;
 pub(crate) mod form;
 pub mod icon;
+pub(crate) mod local_link;
 pub mod notices;
 pub mod popover;
 pub mod tone;

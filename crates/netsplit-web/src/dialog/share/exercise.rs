@@ -23,6 +23,7 @@ use crate::state::msg::Msg;
 use crate::state::stage_contract::AppHandle;
 use crate::widgets::button::{ButtonStyle, button};
 use crate::widgets::copying::{Clip, CopyButton};
+use crate::widgets::local_link;
 
 const DEFAULT_RUNS: &str = "1000";
 
@@ -120,6 +121,7 @@ fn preview(app: &AppHandle, exercise: &Exercise) -> Html {
                 <input class="field mono" readonly=true value={link} aria-label={say!("Link to the exercise")} />
                 <CopyButton look={ButtonStyle::Primary} words={say!("Copy link")} {what} done={say!("The link was copied.")} />
             </div>
+            { local_link::warning() }
             { button(ButtonStyle::Framed, say!("Download as a file"), saves(app, exercise)) }
         </>
     }

@@ -9,6 +9,7 @@ use crate::browser::address;
 use crate::state::stage_contract::{AppHandle, Side};
 use crate::widgets::button::ButtonStyle;
 use crate::widgets::copying::{Clip, CopyButton};
+use crate::widgets::local_link;
 
 /// The maximum link length for each medium, with its label. A file has no limit.
 const LIGHTS: [(usize, &str); 4] = [
@@ -49,6 +50,7 @@ pub(super) fn draw(app: &AppHandle, fragment: &str) -> Html {
                 <input class="field mono" readonly=true value={link} aria-label={say!("Link to this run")} onfocus={select} />
                 <CopyButton look={ButtonStyle::Primary} words={say!("Copy link")} {what} done={say!("The link was copied.")} />
             </div>
+            { local_link::warning() }
             <p class="soft">{ say!("{count, plural, one {# character} other {# characters}}", count = netsplit_view::format::grouped(length as u64)) }</p>
             <ul class="lights">{ for LIGHTS.iter().map(|(most, text)| light(length <= *most, text)) }</ul>
             { advice(length) }

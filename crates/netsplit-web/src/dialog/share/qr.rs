@@ -5,6 +5,7 @@ use qrcodegen::{QrCode, QrCodeEcc};
 use yew::prelude::{Html, html};
 
 use crate::browser::address;
+use crate::widgets::local_link;
 
 /// Beyond this many characters a code is too dense for a phone across a room.
 const DENSE: usize = 300;
@@ -26,6 +27,7 @@ pub(super) fn draw(fragment: &str) -> Html {
                 <rect width="100%" height="100%" fill="#ffffff" />
                 <path d={modules(&code)} fill="#000000" />
             </svg>
+            { local_link::warning() }
             if link.chars().count() > DENSE {
                 <p>{ say!("This link is long, so the code is dense: hold the phone close, or print the code at a large size.") }</p>
             }

@@ -24,6 +24,7 @@ use crate::state::stage_contract::AppHandle;
 use crate::widgets::button::{ButtonStyle, button, icon_button};
 use crate::widgets::copying::{Clip, CopyButton};
 use crate::widgets::icon::Icon;
+use crate::widgets::local_link;
 
 /// The preview waits for this long a pause in typing.
 const PAUSE_MS: u32 = 300;
@@ -143,6 +144,7 @@ fn ways_to_hand_out(app: &AppHandle, draft: &LessonDraft) -> Html {
             { button(ButtonStyle::Framed, say!("Download as a file"), Callback::from(move |_| save::text(&app, &name, &text, "text/markdown"))) }
             if let Ok(what) = draft.read.clone().map(copies) {
                 <CopyButton words={say!("Copy the link for students")} {what} done={say!("The link was copied.")} />
+                { local_link::warning() }
             }
         </div>
     }
