@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::harness::{Page, tell};
 
-pub const SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844)];
+pub const SIZES: [(u32, u32); 3] = [(1366, 650), (1024, 768), (390, 664)];
 /// A moment with an active wall, two leaders, and messages in flight.
 const MOMENT: &str = "#scenario=raft/minority-leader&step=300";
 

@@ -35,8 +35,7 @@ async fn show(page: &Page, theme: &str) {
             "all('.node.is-dim').length > 0 && all('.node:not(.is-dim)').length > 0",
         )
         .await;
-        let size = if width == 1440 { String::new() } else { format!("-{width}x{height}") };
-        page.picture(&format!("spacetime-{theme}{size}")).await;
+        page.picture(&format!("spacetime-{theme}-{width}x{height}")).await;
         let complaints = violations(page).await;
         assert!(complaints.is_empty(), "{width}: {complaints:#?}");
     }

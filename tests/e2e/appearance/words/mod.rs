@@ -9,12 +9,12 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
+use super::look::SIZES;
 use crate::harness::{Page, Story, tell};
 use views::{MOMENT, VIEWS, View};
 
 /// Helpers that find untranslated text and boxes that are too small.
 const LOOK: &str = include_str!("words.js");
-const SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844)];
 
 /// Runs a script on all views in one language, and returns each finding once, with the first view that has it.
 async fn on_views(page: &Page, language: &str, found_by: &str) -> BTreeMap<String, &'static str> {
@@ -78,7 +78,7 @@ async fn texts_of_twice_the_length_fit(story: &Story, (width, height): (u32, u32
 #[tokio::test]
 async fn texts_of_twice_the_length_fit_a_wide_page() {
     tell("words-long-wide", async |story| {
-        texts_of_twice_the_length_fit(story, (1440, 900)).await;
+        texts_of_twice_the_length_fit(story, (1366, 650)).await;
     })
     .await;
 }
@@ -86,7 +86,7 @@ async fn texts_of_twice_the_length_fit_a_wide_page() {
 #[tokio::test]
 async fn texts_of_twice_the_length_fit_a_phone() {
     tell("words-long-phone", async |story| {
-        texts_of_twice_the_length_fit(story, (390, 844)).await;
+        texts_of_twice_the_length_fit(story, (390, 664)).await;
     })
     .await;
 }

@@ -8,7 +8,7 @@ use super::views::{EMBEDS, MOMENT, VIEWS, View};
 use super::{open, texts};
 
 const OVERLAPS: &str = include_str!("overlaps.js");
-const SIZES: [(u32, u32); 4] = [(1920, 1080), (1440, 900), (1024, 768), (390, 844)];
+const SIZES: [(u32, u32); 4] = [(1920, 950), (1366, 650), (1024, 768), (390, 664)];
 /// Sizes of frames embedded in other pages.
 const FRAMES: [(u32, u32); 6] = [(960, 600), (720, 480), (640, 400), (480, 320), (400, 300), (320, 180)];
 
