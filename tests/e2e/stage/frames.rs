@@ -5,6 +5,7 @@ use std::fs;
 
 use serde_json::{Value, json};
 
+use crate::appearance::look::out_of_sight;
 use crate::harness::{Host, Page, dist, tell};
 
 /// The URL suffix that these labs open with.
@@ -69,6 +70,20 @@ async fn a_lab_needs_no_storage_in_a_frame_of_another_site() {
             "the frame has storage"
         );
         play_by_click(&page).await;
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn a_wide_and_low_frame_shows_its_controls() {
+    tell("frame-wide", async |story| {
+        let page = story.fresh().await;
+        for (width, height) in [(1200, 450), (900, 300)] {
+            page.resize(width, height).await;
+            page.go(&format!("?{RUN}")).await;
+            page.until_step(60).await;
+            assert_eq!(out_of_sight(&page).await, [""; 0], "{width} × {height}");
+        }
     })
     .await;
 }
