@@ -12,6 +12,8 @@ use super::place::{Anchor, Place};
 
 /// A region narrower than this, in pixels, only has room for its name.
 const WIDE: f64 = 200.0;
+/// On a low stage the servers reach up to the labels, which move this many pixels out of their way.
+const LIFT: f64 = 12.0;
 
 /// Renders the labels of all regions.
 pub fn labels(controller: &StageController) -> Html {
@@ -21,7 +23,10 @@ pub fn labels(controller: &StageController) -> Html {
 
 fn label(controller: &StageController, regions: &Regions, position: usize) -> Html {
     let name = &regions.0[position].name;
-    let (at, width) = region::top(regions, position, &controller.board);
+    let (mut at, width) = region::top(regions, position, &controller.board);
+    if controller.board.is_low() {
+        at.y -= LIFT;
+    }
     let (cuts, sketch) = wall_round(regions, position, controller.scene.layout.topology());
     let walls = controller.app.read(|model| model.sides().side(controller.side).run().walls());
     let standing = walls.into_iter().find(|(_, cut)| *cut == cuts).map(|(wall, _)| wall);
