@@ -102,6 +102,7 @@ fn a_mistake_names_its_line_and_what_is_allowed() {
             "when is not valid here; expected one of at",
         ),
         ("## One\n```predict\nask = \"A\"\n```\n", 11, "at is missing"),
+        ("## One\n```goal\nsay = \"S\"\n```\n", 11, "name and expect are missing"),
         ("## One\n```predict\nask = \"A\"\nat = \"1s\"\n```\n", 11, "at least two choices"),
         ("## One\n```goal\nname = \"g\"\nsay = \"S\"\n```\n", 11, "is missing"),
         ("## One\n```goal\nname = \"g\"\nsay = oops\n```\n", 12, ""),

@@ -20,6 +20,7 @@ pub(super) fn block(kind: &str, text: &str, line: usize) -> Read<Option<Value>> 
 
 fn predict(text: &str, line: usize) -> Read<Fields> {
     let table = keys::table(text, line, &["ask", "do", "from", "at", "why", "choice"])?;
+    keys::require(&table, &["ask", "at"], line)?;
     let mut fields = said(&table, &["ask"], &["why"], line)?;
     fields.insert("line".to_owned(), line.into());
     let at = table.get("at").ok_or_else(|| keys::missing(line, "at"))?;
@@ -49,6 +50,7 @@ fn choice(value: &toml::Value, line: usize) -> Read<Value> {
 fn goal(text: &str, line: usize) -> Read<Fields> {
     let known = ["name", "say", "expect", "at", "may", "hint", "done", "solution"];
     let table = keys::table(text, line, &known)?;
+    keys::require(&table, &["name", "say", "expect"], line)?;
     let mut fields = said(&table, &["say"], &["hint", "done"], line)?;
     fields.insert("line".to_owned(), line.into());
     let needed = |name: &'static str| table.get(name).ok_or_else(|| keys::missing(line, name));

@@ -82,7 +82,7 @@ pub(super) fn table(text: &str, line: usize, known: &[&str]) -> Read<toml::Table
 }
 
 /// Names all missing keys at once, so that an author need not find them one by one.
-fn require(table: &toml::Table, names: &[&str], line: usize) -> Read<()> {
+pub(super) fn require(table: &toml::Table, names: &[&str], line: usize) -> Read<()> {
     match &Vec::from_iter(names.iter().copied().filter(|name| !table.contains_key(*name)))[..] {
         [] => Ok(()),
         [name] => Err(missing(line, name)),

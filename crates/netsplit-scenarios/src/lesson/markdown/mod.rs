@@ -90,7 +90,10 @@ fn front_matter<'a, 'b>(lines: &'b [Line<'a>]) -> Read<((&'b str, usize), &'b [L
             (Event::End(TagEnd::MetadataBlock(_)), _),
             rest @ ..,
         ] => Ok(((text, line + 1), rest)),
-        _ => Err(error_at(1, "a lesson must start with front matter, between two lines of +++")),
+        _ => Err(error_at(
+            1,
+            "a lesson must start with front matter: its title and other settings, between two lines of +++",
+        )),
     }
 }
 
