@@ -40,8 +40,7 @@ pub(super) fn draw(app: &AppHandle, fragment: &str) -> Html {
     };
     html! {
         <>
-            <p>{ say!("Anyone who opens this link sees the same run, event for event, paused at this \
-                       moment.") }</p>
+            <p>{ say!("This link opens the same run, event for event, paused at this moment.") }</p>
             if app.read(|model| model.sides().exercise().is_some()) {
                 <p>{ say!("This link is your solution: hand it in, or open it to continue your work.") }</p>
             }

@@ -23,11 +23,11 @@ pub(super) fn draw(fragment: &str) -> Html {
     html! {
         <>
             <p>{ say!("Scan this code with a phone to open the same run, paused at this moment.") }</p>
+            { local_link::warning() }
             <svg class="qr" viewBox={view} role="img" aria-label={say!("QR code of the link")} shape-rendering="crispEdges">
                 <rect width="100%" height="100%" fill="#ffffff" />
                 <path d={modules(&code)} fill="#000000" />
             </svg>
-            { local_link::warning() }
             if link.chars().count() > DENSE {
                 <p>{ say!("This link is long, so the code is dense: hold the phone close, or print the code at a large size.") }</p>
             }
