@@ -84,12 +84,7 @@ fn run(arguments: &Arguments) -> Result<ExitCode> {
         ensure!(is_whole || stored.version == recording.version, "record all situations for another version");
         stored.version = recording.version;
         stored.runs.extend(recording.runs);
-        fs::write(
-            comparison::file(Recording::FILE),
-            serde_json::to_string_pretty(&stored)?
-                + "
-",
-        )?;
+        fs::write(comparison::file(Recording::FILE), serde_json::to_string_pretty(&stored)? + "\n")?;
     }
     Ok(if table.differences.is_empty() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
