@@ -214,8 +214,12 @@ impl Page {
             }
             if Instant::now() >= deadline {
                 let words = self.look("tidy(document.body.innerText)").await;
+                // Only Chromium reports its console, and the page folds this away.
+                let error =
+                    self.look("document.querySelector('dialog details pre')?.textContent ?? null").await;
                 panic!(
-                    "waited {PATIENCE:?} in vain until {what}: {expression} is {found}; the page says {words}"
+                    "waited {PATIENCE:?} in vain until {what}: {expression} is {found}; the page says {words}; \
+                     its fatal error is {error}"
                 );
             }
             sleep(POLL).await;
