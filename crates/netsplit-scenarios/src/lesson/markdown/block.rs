@@ -9,7 +9,7 @@ pub(super) fn block(kind: &str, text: &str, line: usize) -> Read<Option<Value>> 
     let fields = match kind {
         "predict" => predict(text, line)?,
         "goal" => goal(text, line)?,
-        "question" => said(&keys::table(text, line, &["ask"])?, &["ask"], &[], line)?,
+        "question" => question(text, line)?,
         "step" => {
             return Err(error_at(line, "a step block must appear only once, directly below its heading"));
         }
@@ -18,16 +18,18 @@ pub(super) fn block(kind: &str, text: &str, line: usize) -> Read<Option<Value>> 
     Ok(Some(json!({ kind: fields })))
 }
 
+fn question(text: &str, line: usize) -> Read<Fields> {
+    let table = keys::table(text, line, &["ask"])?;
+    keys::require(&table, &["ask"], line)?;
+    said(&table, &["ask"], line)
+}
+
 fn predict(text: &str, line: usize) -> Read<Fields> {
     let table = keys::table(text, line, &["ask", "do", "from", "at", "why", "choice"])?;
     keys::require(&table, &["ask", "at"], line)?;
-    let mut fields = said(&table, &["ask"], &["why"], line)?;
+    let mut fields = said(&table, &["ask", "why"], line)?;
     fields.insert("line".to_owned(), line.into());
-    let at = table.get("at").ok_or_else(|| keys::missing(line, "at"))?;
-    fields.insert("at".to_owned(), toml_json::json("at", at));
-    if let Some(from) = table.get("from") {
-        fields.insert("from".to_owned(), toml_json::json("from", from));
-    }
+    fields.extend(keys::values(&table, &["at", "from"]));
     let doing = table.get("do").map_or(Ok(json!([])), |doing| toml_json::doing(doing, line))?;
     fields.insert("do".to_owned(), doing);
     let choices = table.get("choice").and_then(toml::Value::as_array).map_or(&[][..], Vec::as_slice);
@@ -51,15 +53,11 @@ fn goal(text: &str, line: usize) -> Read<Fields> {
     let known = ["name", "say", "expect", "at", "may", "hint", "done", "solution"];
     let table = keys::table(text, line, &known)?;
     keys::require(&table, &["name", "say", "expect"], line)?;
-    let mut fields = said(&table, &["say"], &["hint", "done"], line)?;
+    let mut fields = said(&table, &["say", "hint", "done"], line)?;
     fields.insert("line".to_owned(), line.into());
-    let needed = |name: &'static str| table.get(name).ok_or_else(|| keys::missing(line, name));
-    fields.insert("name".to_owned(), toml_json::json("name", needed("name")?));
-    fields.insert("expect".to_owned(), expected(needed("expect")?));
-    for name in ["at", "may"] {
-        if let Some(value) = table.get(name) {
-            fields.insert(name.to_owned(), toml_json::json(name, value));
-        }
+    fields.extend(keys::values(&table, &["name", "at", "may"]));
+    if let Some(expect) = table.get("expect") {
+        fields.insert("expect".to_owned(), expected(expect));
     }
     let solution = match table.get("solution") {
         None => return Ok(fields),
@@ -77,16 +75,10 @@ fn expected(value: &toml::Value) -> Value {
 }
 
 /// Parses the text fields of a block.
-fn said(table: &toml::Table, needed: &[&str], optional: &[&str], line: usize) -> Read<Fields> {
+fn said(table: &toml::Table, names: &[&str], line: usize) -> Read<Fields> {
     let mut fields = Fields::new();
-    for name in needed.iter().chain(optional) {
-        match table.get(*name) {
-            Some(text) => {
-                fields.insert((*name).to_owned(), inlines(text, name, line)?);
-            }
-            None if needed.contains(name) => return Err(keys::missing(line, name)),
-            None => {}
-        }
+    for (name, text) in names.iter().filter_map(|name| table.get_key_value(*name)) {
+        fields.insert(name.clone(), inlines(text, name, line)?);
     }
     Ok(fields)
 }

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Fields, MarkdownError, Read, error_at, toml_json};
+use super::{Fields, Read, error_at, toml_json};
 
 /// The keys that define the run.
 const SETTING: [&str; 5] = ["scenario", "seed", "params", "flaws", "do"];
@@ -12,13 +12,8 @@ pub(super) fn front(text: &str, line: usize) -> Read<Fields> {
     const HEAD: [&str; 8] = ["title", "summary", "topic", "level", "minutes", "may", "personal", "shuffle"];
     let known: Vec<_> = HEAD.iter().chain(&SETTING).copied().collect();
     let table = table(text, line, &known)?;
-    let mut fields = Fields::new();
     require(&table, &["title", "summary", "topic", "level", "minutes", "scenario"], line)?;
-    for (name, value) in
-        ["title", "summary", "topic", "level", "minutes"].into_iter().filter_map(|it| table.get_key_value(it))
-    {
-        fields.insert(name.clone(), toml_json::json(name, value));
-    }
+    let mut fields = values(&table, &["title", "summary", "topic", "level", "minutes"]);
     let may =
         table.get("may").map_or_else(|| json!(["faults", "requests"]), |may| toml_json::json("may", may));
     fields.insert("may".to_owned(), may);
@@ -41,12 +36,7 @@ pub(super) fn stage(text: &str, line: usize) -> Read<Value> {
     const MOVES: [&str; 5] = ["at", "play", "select", "show", "fresh"];
     let known: Vec<_> = MOVES.iter().chain(&SETTING).copied().collect();
     let table = table(text, line, &known)?;
-    let mut stage = Fields::new();
-    for name in ["at", "play", "select", "show"] {
-        if let Some(value) = table.get(name) {
-            stage.insert(name.to_owned(), toml_json::json(name, value));
-        }
-    }
+    let mut stage = values(&table, &["at", "play", "select", "show"]);
     let fresh = table.contains_key("fresh") || SETTING.iter().any(|name| table.contains_key(*name));
     if fresh {
         stage.insert("setting".to_owned(), setting(&table, line)?);
@@ -85,15 +75,20 @@ pub(super) fn table(text: &str, line: usize, known: &[&str]) -> Read<toml::Table
 pub(super) fn require(table: &toml::Table, names: &[&str], line: usize) -> Read<()> {
     match &Vec::from_iter(names.iter().copied().filter(|name| !table.contains_key(*name)))[..] {
         [] => Ok(()),
-        [name] => Err(missing(line, name)),
+        [name] => Err(error_at(line, format!("{name} is missing"))),
         [others @ .., last] => Err(error_at(line, format!("{} and {last} are missing", others.join(", ")))),
     }
 }
 
-fn line_of_key(table: &str, first_line: usize, key: &str) -> usize {
-    first_line + table.lines().position(|it| it.starts_with(key)).unwrap_or(0)
+/// Converts those of the named keys that the table has.
+pub(super) fn values(table: &toml::Table, names: &[&str]) -> Fields {
+    let mut fields = Fields::new();
+    for (name, value) in names.iter().filter_map(|name| table.get_key_value(*name)) {
+        fields.insert(name.clone(), toml_json::json(name, value));
+    }
+    fields
 }
 
-pub(super) fn missing(line: usize, name: &str) -> MarkdownError {
-    error_at(line, format!("{name} is missing"))
+fn line_of_key(table: &str, first_line: usize, key: &str) -> usize {
+    first_line + table.lines().position(|it| it.starts_with(key)).unwrap_or(0)
 }
