@@ -64,7 +64,7 @@ pub(in crate::dialog::share) enum Shape {
 }
 
 /// The initial width of an iframe, which never exceeds the width of its page. The stage has an aspect ratio
-/// of 16:10, and panels below the stage add to the height.
+/// of 16:10, but is never so low that it hides a lab's controls. Panels below the stage add to the height.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(in crate::dialog::share) enum Size {
     /// For a column.
@@ -92,7 +92,7 @@ impl Size {
     /// Width and height in pixels; `below` is whether a panel is open below the stage.
     const fn pixels(self, below: bool) -> (&'static str, &'static str) {
         match (self, below) {
-            (Self::Small, false) => ("480", "300"),
+            (Self::Small, false) => ("480", "450"),
             (Self::Small, true) => ("480", "640"),
             (Self::Medium, false) => ("720", "450"),
             (Self::Medium, true) => ("720", "780"),
@@ -205,8 +205,9 @@ impl Form {
         let options = self.options();
         let look = options.iter().map(|(name, value)| attribute((name, value)));
         let (width, height) = self.pixels(place);
-        // By default, the element has the aspect ratio of the stage.
-        let higher = if (width, height) == self.size.pixels(false) { "" } else { height };
+        // By default, the element has an aspect ratio of 16:10.
+        let is_default = self.size != Size::Small && (width, height) == self.size.pixels(false);
+        let higher = if is_default { "" } else { height };
         [
             "<script async src=\"",
             &escaped(place.page.rsplit_once('/').map_or("", |(folder, _)| folder)),
@@ -298,6 +299,7 @@ mod tests {
         assert_eq!(height(&beside, &PLACE).as_deref(), Some("675"), "a wide frame has it beside the stage");
         let element = |form: Form| Form { shape: Shape::Element, ..form }.markup(&PLACE);
         assert!(element(form()).contains("style=\"max-width:720px\""));
+        assert!(element(Form { size: Size::Small, ..form() }).contains("max-width:480px;height:450px"));
         assert!(element(log).contains("style=\"max-width:720px;height:780px\""));
     }
 
