@@ -4,5 +4,6 @@ mod bad_links;
 pub(crate) mod command_line;
 mod embed;
 mod import;
+mod local_links;
 mod opening;
 mod pictures;

@@ -12,6 +12,7 @@ use crate::browser::address;
 use crate::state::options::Lock;
 use crate::widgets::button::ButtonStyle;
 use crate::widgets::copying::{Clip, CopyButton};
+use crate::widgets::local_link;
 
 use form::{Form, Place};
 
@@ -53,6 +54,7 @@ impl Component for Embedding {
                 <p>{ say!("Choose what readers can see and change, then copy the result into your course page.") }</p>
                 { fields::draw(&self.form, &ctx.link().callback(|choice| choice)) }
                 { selectable(say!("Markup for your page"), &markup, 5) }
+                { local_link::warning() }
                 <div class="row">
                     <a class="button framed" href={shown} target="_blank" rel="noopener">{ say!("Try it") }</a>
                     <CopyButton look={ButtonStyle::Primary} words={say!("Copy")} what={copy} done={say!("The markup was copied.")} />
