@@ -238,7 +238,10 @@
 
   /** @param {Problem | string} problem */
   function fail(problem) {
-    var given = typeof problem === 'object' && problem !== null ? problem : { detail: problem };
+    // A panic in the standard library names only its own line, so the report needs the stack. Chromium's default
+    // of ten frames would show little more than the panic handler.
+    Object.assign(Error, { stackTraceLimit: 50 });
+    var given = typeof problem === 'object' && problem !== null ? problem : { detail: new Error(problem) };
     draw({ title: given.title, text: sentenceFor(null), detail: describe(given.detail) });
   }
 

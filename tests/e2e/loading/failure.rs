@@ -21,6 +21,9 @@ async fn a_panic_leaves_an_overlay_whose_link_reopens_the_run_at_the_same_step()
             "document.querySelector('dialog.failure[role=alertdialog][open]')",
         )
         .await;
+        let detail = "document.querySelector('.failure-detail').textContent";
+        page.until("it has the message and the stack", &format!("/panicked.*wasm-function/s.test({detail})"))
+            .await;
         let kept = page.until("it holds a link", "document.querySelector('.failure-link').value").await;
 
         let elsewhere = story.cold().await;
