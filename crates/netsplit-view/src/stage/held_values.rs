@@ -24,14 +24,23 @@ impl HeldValues {
             .take(LOOKED_AT)
             .all(|two| two[0].operation.key == two[1].operation.key);
         let replicas = has_one_key.then(|| run.replicas()).filter(|keys| keys.len() == 1);
+        let replicas = replicas.iter().flat_map(|keys| keys.values()).flatten();
+        let running = replicas.filter(|(id, _)| run.status(**id) == Status::Up);
+        Self::coloured(running.map(|(id, held)| (*id, held.as_slice())).collect())
+    }
+
+    /// Workloads write rising values, so the lowest chooses its colour first. If a newer value could take that colour,
+    /// a replica that is cut off would seem to have received a write.
+    fn coloured(mut replicas: Vec<(NodeId, &[i64])>) -> Self {
         let (mut all, mut taken) = (Self::default(), [None; CLASSES.len()]);
-        for (id, held) in replicas.iter().flat_map(|keys| keys.values()).flatten() {
-            let Some(last) = held.last().filter(|_| run.status(*id) == Status::Up) else { continue };
+        while let Some(lowest) = (0..replicas.len()).min_by_key(|index| replicas[*index].1.last()) {
+            let (id, held) = replicas.remove(lowest);
+            let Some(last) = held.last() else { continue };
             // A value keeps its colour unless another has taken it. A fifth value gets none.
             let mut slots =
                 (0..CLASSES.len()).map(|shift| (usize::from(*last as u8) + shift) % CLASSES.len());
             let slot = slots.find(|slot| *taken[*slot].get_or_insert(held) == held);
-            all.classes.extend(slot.map(|slot| (*id, CLASSES[slot])));
+            all.classes.extend(slot.map(|slot| (id, CLASSES[slot])));
             all.has_siblings |= held.len() > 1;
         }
         all
@@ -40,5 +49,21 @@ impl HeldValues {
     /// The class of a server's colour.
     pub fn class(&self, id: NodeId) -> Option<&'static str> {
         self.classes.iter().find(|(server, _)| *server == id).map(|(_, class)| *class)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{HeldValues, NodeId};
+
+    #[test]
+    fn a_stale_replica_keeps_its_colour_while_another_receives_writes() {
+        let (fresh, stale) = (NodeId::server(0), NodeId::server(1));
+        let colours = |value| HeldValues::coloured(vec![(fresh, &[value]), (stale, &[2])]);
+        let before = colours(2).class(stale).expect("it holds a value");
+        for value in 3..12 {
+            assert_eq!(colours(value).class(stale), Some(before), "{value}");
+            assert!(colours(value).class(fresh).is_some_and(|class| class != before), "{value}");
+        }
     }
 }
