@@ -101,7 +101,12 @@ fn a_mistake_names_its_line_and_what_is_allowed() {
             12,
             "when is not valid here; expected one of at",
         ),
-        ("## One\n```predict\nask = \"A\"\n```\n", 11, "at is missing"),
+        ("## One\n```predict\nask = \"A\"\n```\n", 11, "“at” is missing"),
+        (
+            "## One\n```predict\nask = \"A\"\nat = \"1s\"\n[[choice]]\nsay = \"B\"\nexpect = []\n[[choice]]\n```\n",
+            16,
+            "a choice must have say and expect",
+        ),
         ("## One\n```goal\nsay = \"S\"\n```\n", 11, "name and expect are missing"),
         ("## One\n```predict\nask = \"A\"\nat = \"1s\"\n```\n", 11, "at least two choices"),
         ("## One\n```goal\nname = \"g\"\nsay = \"S\"\n```\n", 11, "is missing"),

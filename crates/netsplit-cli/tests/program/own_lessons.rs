@@ -38,7 +38,7 @@ fn all_missing_settings_are_named_at_once() {
         .iter()
         .fold(LESSON.to_owned(), |text, key| text.replacen(key, "#", 1));
     let called = netsplit(&["check-lesson", &file_with("incomplete.md", &text)]);
-    assert!(called.out.ends_with(": topic, level and scenario are missing\n"), "{called:?}");
+    assert!(called.out.ends_with(": the settings topic, level and scenario are missing\n"), "{called:?}");
 }
 
 #[test]

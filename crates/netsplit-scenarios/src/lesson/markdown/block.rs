@@ -36,7 +36,11 @@ fn predict(text: &str, line: usize) -> Read<Fields> {
     if choices.len() < 2 {
         return Err(error_at(line, "a prediction needs at least two choices: [[choice]]"));
     }
-    let choices = choices.iter().map(|each| choice(each, line)).collect::<Read<Vec<_>>>()?;
+    // Choices in an inline array have no headers.
+    let mut headers =
+        (line..).zip(text.lines()).filter(|(_, text)| text.trim_start().starts_with("[[choice]]"));
+    let choices = choices.iter().map(|each| choice(each, headers.next().map_or(line, |(header, _)| header)));
+    let choices = choices.collect::<Read<Vec<_>>>()?;
     fields.insert("choices".to_owned(), choices.into());
     Ok(fields)
 }

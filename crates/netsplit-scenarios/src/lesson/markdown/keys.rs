@@ -75,8 +75,10 @@ pub(super) fn table(text: &str, line: usize, known: &[&str]) -> Read<toml::Table
 pub(super) fn require(table: &toml::Table, names: &[&str], line: usize) -> Read<()> {
     match &Vec::from_iter(names.iter().copied().filter(|name| !table.contains_key(*name)))[..] {
         [] => Ok(()),
-        [name] => Err(error_at(line, format!("{name} is missing"))),
-        [others @ .., last] => Err(error_at(line, format!("{} and {last} are missing", others.join(", ")))),
+        [name] => Err(error_at(line, format!("the setting “{name}” is missing; add a line {name} = …"))),
+        [others @ .., last] => {
+            Err(error_at(line, format!("the settings {} and {last} are missing", others.join(", "))))
+        }
     }
 }
 
