@@ -61,7 +61,9 @@
       const [red = 0, green = 0, blue = 0, alpha = 1] = (getComputedStyle(behind).backgroundColor.match(/[\d.]+/g) || []).map(Number);
       if (alpha > 0.5) return red * 0.3 + green * 0.6 + blue * 0.1 < 128 ? 'dark' : 'light';
     }
-    const scheme = getComputedStyle(element).colorScheme;
+    // The computed style does not reflect the meta element.
+    const meta = document.querySelector('meta[name=color-scheme]')?.getAttribute('content') || '';
+    const scheme = getComputedStyle(element).colorScheme.replace('normal', meta);
     return scheme.includes('dark') && (!scheme.includes('light') || systemIsDark.matches) ? 'dark' : 'light';
   }
 

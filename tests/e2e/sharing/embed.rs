@@ -273,3 +273,18 @@ async fn a_lab_is_as_high_as_its_width_asks_for() {
     })
     .await;
 }
+
+#[tokio::test]
+async fn the_element_is_dark_on_a_page_that_only_a_meta_element_makes_dark() {
+    tell("embed-meta-scheme", async |story| {
+        let course = format!(
+            "<!doctype html><meta name=color-scheme content=dark><script src='{}embed.js'></script>\
+             <netsplit-lab scenario=raft/lab></netsplit-lab>",
+            address()
+        );
+        let page = story.cold().await;
+        page.visit(&Host::new().with_page("/", course).open("localhost")).await;
+        assert_eq!(page.look("document.querySelector('netsplit-lab').theme").await, json!("dark"));
+    })
+    .await;
+}
