@@ -92,7 +92,7 @@ impl Size {
     /// Width and height in pixels; `below` is whether a panel is open below the stage.
     const fn pixels(self, below: bool) -> (&'static str, &'static str) {
         match (self, below) {
-            (Self::Small, false) => ("480", "450"),
+            (Self::Small, false) => ("480", "480"),
             (Self::Small, true) => ("480", "640"),
             (Self::Medium, false) => ("720", "450"),
             (Self::Medium, true) => ("720", "780"),
@@ -205,9 +205,8 @@ impl Form {
         let options = self.options();
         let look = options.iter().map(|(name, value)| attribute((name, value)));
         let (width, height) = self.pixels(place);
-        // By default, the element has an aspect ratio of 16:10.
-        let is_default = self.size != Size::Small && (width, height) == self.size.pixels(false);
-        let higher = if is_default { "" } else { height };
+        // By default, the element takes the height that the stage needs.
+        let higher = if (width, height) == self.size.pixels(false) { "" } else { height };
         [
             "<script async src=\"",
             &escaped(place.page.rsplit_once('/').map_or("", |(folder, _)| folder)),
@@ -299,7 +298,6 @@ mod tests {
         assert_eq!(height(&beside, &PLACE).as_deref(), Some("675"), "a wide frame has it beside the stage");
         let element = |form: Form| Form { shape: Shape::Element, ..form }.markup(&PLACE);
         assert!(element(form()).contains("style=\"max-width:720px\""));
-        assert!(element(Form { size: Size::Small, ..form() }).contains("max-width:480px;height:450px"));
         assert!(element(log).contains("style=\"max-width:720px;height:780px\""));
     }
 
