@@ -85,6 +85,8 @@ async fn replace_tabs(client: &Client) {
         client.close_window().await.expect("a tab closes");
     }
     client.switch_to_window(empty).await.expect("the new tab is there");
+    // The new tab has no focus. The first key would give it to the top page, and take it from a frame that was clicked.
+    dev_tools(client, "Page.bringToFront", json!({})).await;
     dev_tools(client, "Network.clearBrowserCache", json!({})).await;
     // Reading the console clears it; the test has already checked the messages logged while the page was open.
     console_errors(client).await;
@@ -121,6 +123,19 @@ mod tests {
         let page = Page::new(session.client().clone());
         page.visit(&site).await;
         assert_eq!(page.script_later(traces).await, json!([0, 0, false]));
+    }
+
+    #[tokio::test]
+    async fn a_page_has_the_focus_in_a_new_browser_and_in_a_reused_one() {
+        let site = Host::new().with_page("/", "<p>A page").open("localhost");
+        let pool = Pool::default();
+        for earlier_uses in 0..3 {
+            let session = pool.take(Tab::Empty).await;
+            let page = Page::new(session.client().clone());
+            page.visit(&site).await;
+            assert_eq!(page.look("document.hasFocus()").await, true, "after {earlier_uses} uses");
+            pool.put_back(session, &page).await;
+        }
     }
 
     #[tokio::test]
