@@ -26,6 +26,8 @@ const ask = (frame, message) => new Promise((resolve) => {
 Object.assign(window, { said, labFrames, heard, post, ask });";
 
 const RUN: &str = "#scenario=raft/minority-leader";
+/// `hasFocus` alone is also true while a frame of the document has the focus.
+const HOST_HAS_FOCUS: &str = "document.hasFocus() && document.activeElement !== labFrames()[0]";
 
 /// Opens a host page on its own site with these labs, each given as a query and a fragment.
 async fn host(story: &Story, labs: &[String]) -> Page {
@@ -225,13 +227,14 @@ async fn keys_that_mean_nothing_in_a_lab_reach_its_host() {
         page.click("button(/^Play$/)").await;
         // Space presses the button, and keys typed into a field are not forwarded.
         page.keys(&["ArrowRight", "Space"]).await;
-        page.script("document.querySelector('.area-side input').focus();").await;
+        page.click("document.querySelector('.area-side input')").await;
         page.keys(&["7", "ArrowRight"]).await;
         page.leave().await;
-        let told = page.until("the host is told", "heard(0, 'key')").await;
+        // Messages arrive in order, so every forwarded key precedes this response.
+        page.ask(0, &json!({ "type": "getState" })).await;
+        let told = page.look("said.map(({ message }) => message).filter(({ type }) => type === 'key')").await;
         let key = json!({ "netsplit": 1, "type": "key", "key": "ArrowRight", "code": "ArrowRight", "keyCode": 39, "shiftKey": false });
-        assert_eq!(told, key);
-        assert_eq!(page.look("said.filter(({ message }) => message.type === 'key').length").await, json!(1));
+        assert_eq!(told, json!([key]));
     })
     .await;
 }
@@ -245,11 +248,34 @@ async fn the_keyboard_passes_through_a_lab_and_leaves_it() {
         page.keys(&["Tab"]).await;
         page.until("the lab has the focus", "document.activeElement === labFrames()[0]").await;
         page.keys(&["Escape"]).await;
-        page.until(
-            "the host has it back",
-            "document.activeElement !== labFrames()[0] || document.hasFocus()",
-        )
-        .await;
+        page.until("the host has it back", HOST_HAS_FOCUS).await;
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn escape_closes_one_thing_at_a_time_and_then_leaves_the_lab() {
+    tell("escape-in-a-lab", async |story| {
+        let page = host(story, &labs("")[..1]).await;
+        page.all_are_ready(1).await;
+        for (control, opened) in [
+            ("grip('node:n1')", &["[role=menu]:focus-within", ".is-selected"][..]),
+            ("document.querySelector('[popovertarget]')", &[":popover-open"]),
+        ] {
+            page.enter("labFrames()[0]").await;
+            page.until("all parts are there", "all('[data-loaded]').length").await;
+            page.click(control).await;
+            for selector in opened {
+                page.until("it is open", &format!("all('{selector}').length")).await;
+                page.keys(&["Escape"]).await;
+                let closed = format!("!all('{selector}').length && hasFocus({control})");
+                page.until("it is closed, and its control has the focus", &closed).await;
+            }
+            page.keys(&["Escape"]).await;
+            page.leave().await;
+            page.until("the host has the focus", HOST_HAS_FOCUS).await;
+        }
+        assert_eq!(page.look("heard(0, 'key') ?? null").await, Value::Null, "a slide deck would act on it");
     })
     .await;
 }

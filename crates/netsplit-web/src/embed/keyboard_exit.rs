@@ -8,17 +8,23 @@ use crate::browser;
 use crate::state::msg::Tool;
 use crate::state::stage_contract::AppHandle;
 
-/// Gives the focus back to the host on Esc, unless Esc has another meaning here. Returns whether it did.
+/// Gives the focus back to the host on Esc, unless Esc has another meaning here. Returns whether the key needs no
+/// further handling.
 pub fn leave(app: &AppHandle, event: &KeyboardEvent) -> bool {
     let idle = app.read(|model| {
         let ui = model.ui();
-        model.options().embed && ui.dialog.is_none() && ui.popover.is_none() && ui.tool == Tool::Hand
+        let is_covered = ui.dialog.is_some() || ui.popover.is_some() || ui.fills_page();
+        model.options().embed && !is_covered && ui.tool == Tool::Hand
     });
     if !idle || event.key() != "Escape" {
         return false;
     }
-    let focus = browser::document().and_then(|document| document.active_element());
-    if let Some(focus) = focus.and_then(|focus| focus.dyn_into::<HtmlElement>().ok()) {
+    let Some(document) = browser::document() else { return false };
+    // The browser opens and closes a verdict's explanation, so the model does not know of it.
+    if matches!(document.query_selector(":popover-open"), Ok(Some(_))) {
+        return true;
+    }
+    if let Some(focus) = document.active_element().and_then(|focus| focus.dyn_into::<HtmlElement>().ok()) {
         // If this fails, the element keeps the focus.
         let _lost = focus.blur();
     }
