@@ -85,6 +85,27 @@ fn solutions_stay_out_of_the_page() {
 }
 
 #[test]
+fn the_line_of_a_mistake_is_found_however_the_toml_is_spelled() {
+    for settings in [
+        "[[ choice ]]\nsay = 'B'\nexpect = []\n[[ choice ]] # here",
+        "[['choice']] # here\n[[choice]]\nsay = 'B'\nexpect = []",
+        "choice = [\n{ say = 'B', expect = [] },\n{ say = 'C' }, # here\n]",
+        "why = \"\"\"\n[[choice]]\n\"\"\"\n[[choice]] # here\n[[choice]]",
+        "  when = 3 # here",
+        "'when' = 3 # here",
+        "as = 3 # here",
+        "[[choices]] # here",
+    ] {
+        let text = format!("## One\n```predict\nask = 'Ä'\nat = '1s'\n{settings}\n```\n");
+        let line = 9 + text.lines().position(|line| line.ends_with("# here")).expect("a line is marked");
+        for text in [text.replace('\n', "\r\n"), text] {
+            let mistake = read(&text).expect_err(&text);
+            assert!(mistake.starts_with(&format!("{line}: ")), "{text:?}: {mistake}");
+        }
+    }
+}
+
+#[test]
 fn a_mistake_names_its_line_and_what_is_allowed() {
     for (text, line, words) in [
         ("", 1, "at least one step"),

@@ -36,10 +36,8 @@ fn predict(text: &str, line: usize) -> Read<Fields> {
     if choices.len() < 2 {
         return Err(error_at(line, "a prediction needs at least two choices: [[choice]]"));
     }
-    // Choices in an inline array have no headers.
-    let mut headers =
-        (line..).zip(text.lines()).filter(|(_, text)| text.trim_start().starts_with("[[choice]]"));
-    let choices = choices.iter().map(|each| choice(each, headers.next().map_or(line, |(header, _)| header)));
+    let lines = keys::lines_of_items(text, line, "choice");
+    let choices = choices.iter().zip(lines).map(|(each, line)| choice(each, line));
     let choices = choices.collect::<Read<Vec<_>>>()?;
     fields.insert("choices".to_owned(), choices.into());
     Ok(fields)

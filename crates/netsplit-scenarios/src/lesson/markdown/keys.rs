@@ -1,6 +1,7 @@
 //! TOML tables with a fixed set of keys: the front matter and a step's settings.
 
 use serde_json::{Value, json};
+use toml::de::DeTable;
 
 use super::{Fields, Read, error_at, toml_json};
 
@@ -59,8 +60,8 @@ fn setting(table: &toml::Table, line: usize) -> Read<Value> {
 /// Parses a table, rejecting any key not in `known`.
 pub(super) fn table(text: &str, line: usize, known: &[&str]) -> Read<toml::Table> {
     let table: toml::Table = text.parse().map_err(|error: toml::de::Error| {
-        let before = error.span().map_or("", |span| text.get(..span.start).unwrap_or(text));
-        error_at(line + before.matches('\n').count(), error.message().to_owned())
+        let offset = error.span().map_or(0, |span| span.start);
+        error_at(line_at(text, line, offset), error.message().to_owned())
     })?;
     match table.keys().find(|key| !known.contains(&key.as_str())) {
         Some(key) => {
@@ -91,6 +92,23 @@ pub(super) fn values(table: &toml::Table, names: &[&str]) -> Fields {
     fields
 }
 
-fn line_of_key(table: &str, first_line: usize, key: &str) -> usize {
-    first_line + table.lines().position(|it| it.starts_with(key)).unwrap_or(0)
+/// The line on which each item of an array starts. The text is one that [`table`] has accepted.
+pub(super) fn lines_of_items(text: &str, first_line: usize, key: &str) -> Vec<usize> {
+    let table = with_spans(text);
+    let items = table.get(key).and_then(|value| value.get_ref().as_array());
+    items.into_iter().flatten().map(|item| line_at(text, first_line, item.span().start)).collect()
+}
+
+fn line_of_key(text: &str, first_line: usize, key: &str) -> usize {
+    let offset = with_spans(text).get_key_value(key).map_or(0, |(key, _)| key.span().start);
+    line_at(text, first_line, offset)
+}
+
+/// A `toml::Table` keeps no positions, so the text is parsed again. [`table`] reports its syntax errors.
+fn with_spans(text: &str) -> DeTable<'_> {
+    DeTable::parse(text).map(toml::Spanned::into_inner).unwrap_or_default()
+}
+
+fn line_at(text: &str, first_line: usize, offset: usize) -> usize {
+    first_line + text.get(..offset).unwrap_or(text).matches('\n').count()
 }
