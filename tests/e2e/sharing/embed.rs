@@ -275,6 +275,20 @@ async fn escape_closes_one_thing_at_a_time_and_then_leaves_the_lab() {
             page.leave().await;
             page.until("the host has the focus", HOST_HAS_FOCUS).await;
         }
+        page.enter("labFrames()[0]").await;
+        let (tool, step) = ("button(/^crash$/)", "button(/^One event forward$/)");
+        for focused in [tool, step] {
+            page.click(tool).await;
+            page.until("the tool is chosen", &format!("{tool}.ariaPressed === 'true'")).await;
+            page.script(&format!("{focused}.focus();")).await;
+            page.keys(&["Escape"]).await;
+            page.until(
+                "only the tool is dropped",
+                &format!("{tool}.ariaPressed === 'false' && hasFocus({focused})"),
+            )
+            .await;
+        }
+        page.leave().await;
         assert_eq!(page.look("heard(0, 'key') ?? null").await, Value::Null, "a slide deck would act on it");
     })
     .await;

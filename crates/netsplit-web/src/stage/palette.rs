@@ -1,7 +1,7 @@
 //! The palette: tools that are selected by a click, and walls that can be dragged out of it.
 
 use netsplit_words::{say, told, word};
-use yew::prelude::{Callback, Html, KeyboardEvent, classes, component, html, use_state};
+use yew::prelude::{Callback, Html, classes, component, html, use_state};
 
 use super::icon::{Icon, glyph};
 use super::input::gesture::WallDirection;
@@ -106,19 +106,14 @@ pub fn Palette(props: &StageProps) -> Html {
 fn tool(entry: &Entry, props: &StageProps) -> Html {
     let armed = props.tool == entry.tool;
     let next = if armed { Tool::Hand } else { entry.tool };
-    let (app, keys) = (props.app.clone(), props.app.clone());
+    let app = props.app.clone();
     let onclick = Callback::from(move |_| app.send(Msg::Tool(next)));
-    let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        if armed && event.key() == "Escape" {
-            keys.send(Msg::Tool(Tool::Hand));
-        }
-    });
     let locked = props.app.read(|model| model.locked(&Msg::Tool(entry.tool)));
     let disabled = locked.is_some().then_some("true");
     html! {
         <button type="button" class={classes!("tool", entry.drag.map(|_| "is-grabbable"))}
             title={locked.unwrap_or_else(|| told(entry.help).to_owned())} aria-disabled={disabled}
-            aria-pressed={if armed { "true" } else { "false" }} {onclick} {onkeydown}
+            aria-pressed={if armed { "true" } else { "false" }} {onclick}
             data-grip={entry.drag.map(|way| GripName::Palette(way).to_string())}>
             { glyph(entry.icon, 22) }
             <span>{ told(entry.name) }</span>

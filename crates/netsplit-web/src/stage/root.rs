@@ -229,12 +229,7 @@ fn on_key(controller: &StageController) -> Callback<KeyboardEvent> {
         }
         let focus = dom::grip_of_event(&event);
         let grabbed = controller.hand.grabbed.is_some();
-        let action = keys::key_action(&event.key(), event.shift_key(), focus, grabbed);
-        // An Esc that has nothing to cancel goes on to the page, where it leaves an embedded lab.
-        let can_cancel =
-            controller.app.read(|model| model.ui().tool != Tool::Hand || model.ui().selection.is_some());
-        if let Some(action) = action.filter(|action| can_cancel || !matches!(action, keys::KeyAction::Leave))
-        {
+        if let Some(action) = keys::key_action(&event.key(), event.shift_key(), focus, grabbed) {
             event.prevent_default();
             event.stop_propagation();
             let (controller, fine) = (controller.clone(), event.shift_key());

@@ -6,14 +6,14 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, EventTarget, KeyboardEvent, MediaQueryList, MessageEvent, Window};
 use yew::html::Scope;
 
+use super::escape::escape;
 use super::{App, Wake};
 use crate::browser::{self, loading};
 use crate::embed::host::heard;
 use crate::embed::host_session::HostSessionEvent;
-use crate::embed::keyboard_exit::leave;
 use crate::embed::keys::pass_on;
 use crate::files::drop_overlay;
-use crate::state::msg::{Choices, Dialog, Frame, Msg, Origin, Selection};
+use crate::state::msg::{Dialog, Frame, Msg, Origin, Selection};
 use crate::state::options::Motion;
 use crate::state::stage_contract::AppHandle;
 
@@ -124,14 +124,14 @@ impl Listeners {
 /// Alt+K, J, L and R work anywhere, as do Ctrl+Z and Y. Space, comma and full stop work only where they have
 /// no other meaning.
 fn key(app: &AppHandle, event: &KeyboardEvent) {
-    if event.default_prevented() || leave(app, event) {
+    if event.default_prevented() {
         return;
     }
     let msg = match (event.ctrl_key() || event.meta_key(), event.alt_key()) {
         (true, true) => None,
         (true, false) => with_control(event),
         (false, true) => anywhere(&event.code()),
-        (false, false) if event.key() == "Escape" => restore(app, event),
+        (false, false) if event.key() == "Escape" => return escape(app, event),
         (false, false) if matches!(event.key().as_str(), "Delete" | "Backspace") => remove_wall(app, event),
         (false, false) => in_place(event, app.read(|model| model.options().embed)),
     };
@@ -142,15 +142,6 @@ fn key(app: &AppHandle, event: &KeyboardEvent) {
         }
         None => pass_on(app, event),
     }
-}
-
-/// Escape brings the stage back if the drawer fills the page, unless it closes a dialog or a popover.
-fn restore(app: &AppHandle, event: &KeyboardEvent) -> Option<Msg> {
-    if focus(event).is_some_and(|focus| within(&focus, "dialog, .popover, .proof")) {
-        return None;
-    }
-    let (fills, choices) = app.read(|model| (model.ui().fills_page(), model.ui().choices));
-    fills.then_some(Msg::Choose(Choices { fills: false, ..choices }))
 }
 
 /// A wall that was just dropped is selected, but the focus is still where the drag began.

@@ -1,5 +1,6 @@
 //! The root component: it owns the model, turns browser events into messages, and passes its children their data.
 
+mod escape;
 mod hosting;
 mod listeners;
 mod pair;

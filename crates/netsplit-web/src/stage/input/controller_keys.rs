@@ -13,13 +13,12 @@ use super::hand::{Grab, HandChange};
 use super::keys::KeyAction;
 use super::roving::{Arrow, neighbour};
 use crate::stage::dom;
-use crate::state::msg::{Msg, Selection, Tool};
+use crate::state::msg::{Msg, Selection};
 
 impl StageController {
     /// Handles a key on the focused item; `fine` moves in smaller steps.
     pub fn key(&self, action: KeyAction, focus: Option<GripName>, fine: bool) {
         match (action, focus) {
-            (KeyAction::Leave, _) => self.leave(),
             (KeyAction::Rove(arrow), Some(name)) => self.rove(name, arrow),
             (KeyAction::Click, Some(name)) => {
                 let at = self.pixel(name);
@@ -30,14 +29,6 @@ impl StageController {
             (KeyAction::Remove(wall), _) => self.intervene(Intervention::RemoveWall(wall), None),
             (KeyAction::Shortcut(key), Some(name)) => self.shortcut(&key, name),
             (action, _) => self.grabbed_key(action, fine),
-        }
-    }
-
-    fn leave(&self) {
-        if self.tool != Tool::Hand {
-            self.app.send(Msg::Tool(Tool::Hand));
-        } else {
-            self.send(Msg::Select(None));
         }
     }
 

@@ -18,8 +18,6 @@ pub enum KeyAction {
     Remove(WallId),
     /// Runs the menu item with this shortcut.
     Shortcut(String),
-    /// Deselects the tool or clears the selection.
-    Leave,
     /// Moves the grabbed item.
     Move(Arrow),
     /// Rotates the grabbed wall, clockwise or counterclockwise.
@@ -34,9 +32,6 @@ pub enum KeyAction {
 pub fn key_action(key: &str, shift: bool, focus: Option<GripName>, grabbed: bool) -> Option<KeyAction> {
     if grabbed {
         return while_grabbed(key, shift);
-    }
-    if key == "Escape" {
-        return Some(KeyAction::Leave);
     }
     let focus = focus?;
     match (key, focus) {
@@ -115,7 +110,7 @@ mod tests {
 
     #[test]
     fn escape_leaves_even_without_focus() {
-        assert_eq!(key_action("Escape", false, None, false), Some(KeyAction::Leave));
+        assert_eq!(key_action("Escape", false, WALL, false), None, "the page handles it");
         assert_eq!(key_action("Escape", false, WALL, true), Some(KeyAction::PutBack));
     }
 }

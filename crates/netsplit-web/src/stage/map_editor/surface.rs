@@ -131,8 +131,9 @@ impl Editor {
         });
         let onkeydown = self.on(|editor, event: &KeyboardEvent| {
             editor.was_dragged.set(false);
-            if event.key() == "Escape" {
-                editor.was_dragged.set(editor.drag.is_some());
+            if event.key() == "Escape" && editor.drag.is_some() {
+                event.prevent_default();
+                editor.was_dragged.set(true);
                 editor.drag.set(None);
             }
             matches!(event.key().as_str(), "Delete" | "Backspace").then_some(MapAction::Delete)
