@@ -34,17 +34,17 @@ impl HeldValues {
     /// The oldest value chooses its colour first. If a newer value could take that colour, a replica that is cut off
     /// would seem to have received a write.
     fn coloured(replicas: &[(NodeId, &[i64])], newest_first: impl Iterator<Item = Operation>) -> Self {
-        let (mut all, mut taken) = (Self::default(), [None; CLASSES.len()]);
-        let values = replicas.iter().filter_map(|(_, held)| held.last().copied()).collect();
-        for value in oldest_first(values, newest_first) {
-            for &(id, held) in replicas.iter().filter(|(_, held)| held.last() == Some(&value)) {
-                // A value keeps its colour unless another has taken it. A fifth value gets none.
-                let mut slots =
-                    (0..CLASSES.len()).map(|shift| (usize::from(value as u8) + shift) % CLASSES.len());
-                let slot = slots.find(|slot| *taken[*slot].get_or_insert(held) == held);
-                all.classes.extend(slot.map(|slot| (id, CLASSES[slot])));
-                all.has_siblings |= held.len() > 1;
-            }
+        let (mut all, mut taken) = (Self::default(), [false; CLASSES.len()]);
+        for held in oldest_first(replicas.iter().map(|(_, held)| *held), newest_first) {
+            let Some(last) = held.last() else { continue };
+            all.has_siblings |= held.len() > 1;
+            // A value keeps its colour unless another has taken it. A fifth value gets none.
+            let mut slots =
+                (0..CLASSES.len()).map(|shift| (usize::from(*last as u8) + shift) % CLASSES.len());
+            let Some(slot) = slots.find(|slot| !taken[*slot]) else { continue };
+            taken[slot] = true;
+            let holders = replicas.iter().filter(|(_, values)| *values == held);
+            all.classes.extend(holders.map(|(id, _)| (*id, CLASSES[slot])));
         }
         all
     }
@@ -55,22 +55,30 @@ impl HeldValues {
     }
 }
 
-/// Orders the distinct values by their latest writes. Counters and sets have no writes, and go in ascending order.
-fn oldest_first(mut values: Vec<i64>, newest_first: impl Iterator<Item = Operation>) -> Vec<i64> {
-    values.sort_unstable();
-    values.dedup();
-    let mut newer = Vec::new();
-    for operation in newest_first {
-        // The value that remains is the oldest, however far back its write is.
-        if values.len() < 2 || matches!(operation.function, Function::Add | Function::Remove) {
-            break;
-        }
-        if let Some(index) = values.iter().position(|value| Value::Number(*value) == operation.value) {
-            newer.insert(0, values.remove(index));
+/// Orders the distinct contents of replicas by their latest writes. Where that does not decide, as for counters and
+/// sets, fewer values come first, and then lower ones.
+fn oldest_first<'a>(
+    contents: impl Iterator<Item = &'a [i64]>,
+    newest_first: impl Iterator<Item = Operation>,
+) -> Vec<&'a [i64]> {
+    let (mut older, mut newer) = (Vec::<&[i64]>::new(), Vec::new());
+    for held in contents.filter(|held| !held.is_empty()) {
+        if let Err(index) = older.binary_search_by_key(&(held.len(), held), |other| (other.len(), other)) {
+            older.insert(index, held);
         }
     }
-    values.append(&mut newer);
-    values
+    for operation in newest_first {
+        // The one that remains is the oldest, however far back its write is.
+        if older.len() < 2 || matches!(operation.function, Function::Add | Function::Remove) {
+            break;
+        }
+        let Value::Number(written) = operation.value else { continue };
+        while let Some(index) = older.iter().rposition(|held| held.contains(&written)) {
+            newer.insert(0, older.remove(index));
+        }
+    }
+    older.append(&mut newer);
+    older
 }
 
 #[cfg(test)]
@@ -92,13 +100,25 @@ mod tests {
     }
 
     #[test]
+    fn a_replica_keeps_its_colour_when_another_gains_a_sibling() {
+        let (changed, same) = (NodeId::server(0), NodeId::server(1));
+        for writes in [[5, 101], [101, 5]] {
+            let writes = writes.map(|value| Operation::write(0, value));
+            let colours = |held| HeldValues::coloured(&[(changed, held), (same, &[5])], writes.into_iter());
+            let (before, after) = (colours(&[5]), colours(&[5, 101]));
+            assert_eq!(after.class(same), before.class(same));
+            assert_ne!(after.class(changed), before.class(changed));
+        }
+    }
+
+    #[test]
     fn a_value_is_as_old_as_its_latest_write() {
         let writes = [2, 7, 9, 5, 2].map(|value| Operation::write(0, value));
-        assert_eq!(oldest_first(vec![9, 2, 5, 9], writes.into_iter()), [5, 9, 2]);
+        assert_eq!(oldest_first([9, 2, 5, 9].chunks(1), writes.into_iter()).concat(), [5, 9, 2]);
     }
 
     #[test]
     fn an_increment_is_no_write_of_its_amount() {
-        assert_eq!(oldest_first(vec![5, 1], [Operation::add(0, 1)].into_iter()), [1, 5]);
+        assert_eq!(oldest_first([5, 1].chunks(1), [Operation::add(0, 1)].into_iter()).concat(), [1, 5]);
     }
 }
