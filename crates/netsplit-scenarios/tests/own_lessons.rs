@@ -24,8 +24,8 @@ fn each_mistake_is_reported_with_its_line() {
         ("level = 1", "level = 7", "5: level must be"),
         ("raft/playground", "raft/playgrund", "7: the gallery has no"),
         ("900ms", "soon", "13: at must be"),
-        ("900ms", "7000s", "12: 7000.000 s lies after the end"),
-        ("select = \"n1\"", "select = \"n9\"", "12: this run has no n9"),
+        ("900ms", "7000s", "13: 7000.000 s lies after the end"),
+        ("select = \"n1\"", "select = \"n9\"", "14: this run has no n9"),
         ("do:crash:n2", "do:crash:two", "17: the link: “crash:two” is not a control"),
         ("do:crash:n2", "do:slow:n1>n9:1s", "17: "),
         ("do:crash:n2", "lesson:cap/99", "17: the lesson cap has"),
@@ -35,7 +35,7 @@ fn each_mistake_is_reported_with_its_line() {
         ("at_least = 2", "at_least = 3", "20: no choice comes true"),
         ("at_most = 1", "at_most = 2", "20: choices 1 and 2 come true"),
         ("after = \"1s\"", "after = \"0s\"", "41: the untouched run meets"),
-        ("after = \"1s\"", "node = \"n9\"", "41: expect"),
+        ("after = \"1s\"", "node = \"n9\"", "43: expect"),
         ("1s crash:n1", "1s crash:n2", "41: the solution does not meet"),
         ("hint =", "may = [\"walls\"]\nhint =", "41: the solution does not count"),
         ("solution =", "# solution =", "41: this goal has no solution"),
@@ -55,6 +55,29 @@ fn each_mistake_is_reported_with_its_line() {
     let said = mistakes.map(|(old, new, expected)| (problems(&EXAMPLE.replacen(old, new, 1)), expected));
     let wrong = Vec::from_iter(said.iter().filter(|(said, expected)| !said.starts_with(expected)));
     assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn a_wrong_value_is_reported_on_its_own_line_however_it_is_spelled() {
+    let (front, step, choice) = ("minutes = 5", "select = \"n1\"", "at_least = 2 } }");
+    for (above, added) in [
+        (front, "\"seed\" = 'x' # here"),
+        (front, "# may = []\nmay=['zz'] # here"),
+        (front, "params.zz = 1 # here"),
+        (front, "flaws = ['zz'] # here"),
+        (front, "do = ['2s crash:n9'] # here"),
+        (step, "params = { zz = 1 } # here"),
+        (step, "'scenario'='raft/zz' # here"),
+        (step, "'show'='zz' # here"),
+        (step, "play = '1ms' # here"),
+        (step, "[[do]]\ndo = { crash = 'n1' }\nat = 'soon' # here"),
+        (choice, "[['choice']]\nsay = 'C'\nexpect.zz.a=1 # here"),
+        (choice, "[[choice]]\nsay = 'C'\nexpect = { ops = { client = 'c9', outcome = 'ok' } } # here"),
+    ] {
+        let text = EXAMPLE.replacen(above, &format!("{above}\n{added}"), 1);
+        let line = 1 + text.lines().position(|line| line.ends_with("# here")).expect("a line is marked");
+        assert!(problems(&text).starts_with(&format!("{line}: ")), "{added}: {}", problems(&text));
+    }
 }
 
 #[test]

@@ -9,7 +9,7 @@
 //! | when a goal is met, and what is missing until then | [`watch`], [`missing`] |
 //! | links as solutions, and per-student seeds | [`solution`], `replay`, [`student`] |
 //! | what answer sheets and stored work call a question | `naming` |
-//! | the parser, a teacher's own lesson, and the checks that every lesson gets | `markdown`, `own`, `verify` |
+//! | the parser, a teacher's own lesson, and the checks that every lesson gets | `markdown`, `own`, `setting_line`, `verify` |
 
 pub mod action;
 pub mod admit;
@@ -29,6 +29,7 @@ pub mod naming;
 pub mod own;
 mod read;
 mod replay;
+mod setting_line;
 pub mod solution;
 pub mod stage;
 pub mod student;

@@ -8,6 +8,7 @@ use serde_json::Value;
 use super::content::{Lesson, LessonPlace};
 use super::markdown::{self, MarkdownError};
 use super::read::{line_of, place_of};
+use super::setting_line::setting_line;
 use crate::document::error::OpenError;
 use crate::document::run_record::RunRecord;
 use crate::document::written_form::read;
@@ -26,12 +27,14 @@ const PREFIX: &str = "own-";
 pub struct Markdown {
     read: fn(&str, &str) -> Result<Value, MarkdownError>,
     without_solutions: fn(&str) -> String,
+    setting_line: fn(&str, usize, &str) -> Option<usize>,
 }
 
 /// Readers of our lessons do not wait for it.
 pub static MARKDOWN: LazyPart<Markdown> = lazy!(parser in analysis: Markdown = Markdown {
     read: markdown::read,
     without_solutions: markdown::without_solutions,
+    setting_line,
 });
 
 /// The language, the name and the text of each of our lessons.
@@ -181,6 +184,12 @@ pub(super) fn line_with(text: &str, from: usize, words: &str) -> usize {
     step.find(|(_, text)| text.contains(words)).map_or(from, |(line, _)| line)
 }
 
+/// The line of a setting in the block that starts at `from` or next after it; otherwise `from`.
+pub(super) fn line_of_setting(text: &str, from: usize, path: &str) -> usize {
+    // The parser has loaded, since it has read this text.
+    MARKDOWN.get().ok().and_then(|parser| (parser.setting_line)(text, from, path)).unwrap_or(from)
+}
+
 /// An error names a path in the JSON, which the author never sees. This names the key and its line instead.
 fn located(error: &OpenError, text: &str, block: usize) -> MarkdownError {
     let (problem, place) = (error.to_string(), place_of(error).unwrap_or_default());
@@ -192,12 +201,10 @@ fn located(error: &OpenError, text: &str, block: usize) -> MarkdownError {
         None => place,
     };
     let choice = path.strip_prefix("choices[").and_then(|rest| rest.split_once("]."));
-    let choices = choice.and_then(|(index, _)| index.parse::<usize>().ok()).map_or(0, |index| index + 1);
-    let from = (0..choices).fold(block, |line, _| line_with(text, line + 1, "[[choice]]"));
-    let path = choice.map_or(path, |(_, rest)| rest);
-    let words = match problem.split(['“', '”']).nth(1) {
-        Some(quoted) if is_in_prose => quoted.to_owned(),
-        _ => [path.split(['.', '[']).next().unwrap_or_default(), " ="].concat(),
+    let line = if is_in_prose {
+        problem.split(['“', '”']).nth(1).map_or(block, |quoted| line_with(text, block, quoted))
+    } else {
+        line_of_setting(text, block, &path.replacen("choices[", "choice[", 1))
     };
-    MarkdownError { line: line_with(text, from, &words), problem: problem.replacen(place, path, 1) }
+    MarkdownError { line, problem: problem.replacen(place, choice.map_or(path, |(_, rest)| rest), 1) }
 }

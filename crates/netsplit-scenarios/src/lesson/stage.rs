@@ -49,6 +49,17 @@ impl Setting {
         merged.doing = later.doing.clone().or(merged.doing);
         merged
     }
+
+    pub(super) fn record(self) -> Result<RunRecord, LinkError> {
+        let mut record = Written::of(self.scenario.as_deref().unwrap_or_default()).record()?;
+        record.expect.clear();
+        record.scenario.seed = self.seed.unwrap_or(record.scenario.seed);
+        record.scenario.params.extend(self.params);
+        record.scenario.flaws = self.flaws.unwrap_or(record.scenario.flaws);
+        action::perform(&mut record, self.doing.as_deref().unwrap_or_default())?;
+        open::check(&record)?;
+        Ok(record)
+    }
 }
 
 /// The ways to give a scenario.
@@ -99,18 +110,16 @@ impl Lesson {
 
     /// The run of a step, before the reader has changed it.
     pub fn record(&self, step: usize, student: Option<&Student>) -> Result<RunRecord, LinkError> {
+        let own = student.filter(|_| self.personal).map(|student| student.seed(&self.name));
+        let setting = self.setting_of(step);
+        Setting { seed: own.or(setting.seed), ..setting }.record()
+    }
+
+    /// The front matter's setting, as the steps up to this one have changed it.
+    pub(super) fn setting_of(&self, step: usize) -> Setting {
         let stages =
             self.steps.iter().take(step + 1).filter_map(|step| step.stage.as_ref()?.setting.as_ref());
-        let setting = stages.fold(self.setting.clone(), |before, later| before.with(later));
-        let mut record = Written::of(setting.scenario.as_deref().unwrap_or_default()).record()?;
-        record.expect.clear();
-        let own = student.filter(|_| self.personal).map(|student| student.seed(&self.name));
-        record.scenario.seed = own.or(setting.seed).unwrap_or(record.scenario.seed);
-        record.scenario.params.extend(setting.params);
-        record.scenario.flaws = setting.flaws.unwrap_or(record.scenario.flaws);
-        action::perform(&mut record, setting.doing.as_deref().unwrap_or_default())?;
-        open::check(&record)?;
-        Ok(record)
+        stages.fold(self.setting.clone(), |before, later| before.with(later))
     }
 
     /// The run that reveals a prediction of this step.

@@ -86,6 +86,6 @@ fn said(table: &toml::Table, names: &[&str], line: usize) -> Read<Fields> {
 }
 
 fn inlines(text: &toml::Value, name: &str, line: usize) -> Read<Value> {
-    let text = text.as_str().ok_or_else(|| error_at(line, format!("{name} is a text")))?;
+    let text = text.as_str().ok_or_else(|| error_at(line, format!("{name} must be text in quotes")))?;
     prose::paragraph(text, line)
 }

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use toml::de::DeTable;
 
-use super::{Fields, Read, error_at, toml_json};
+use super::{Fields, Read, error_at, line_at, toml_json};
 
 /// The keys that define the run.
 const SETTING: [&str; 5] = ["scenario", "seed", "params", "flaws", "do"];
@@ -107,8 +107,4 @@ fn line_of_key(text: &str, first_line: usize, key: &str) -> usize {
 /// A `toml::Table` keeps no positions, so the text is parsed again. [`table`] reports its syntax errors.
 fn with_spans(text: &str) -> DeTable<'_> {
     DeTable::parse(text).map(toml::Spanned::into_inner).unwrap_or_default()
-}
-
-fn line_at(text: &str, first_line: usize, offset: usize) -> usize {
-    first_line + text.get(..offset).unwrap_or(text).matches('\n').count()
 }

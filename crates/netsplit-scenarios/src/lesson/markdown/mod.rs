@@ -61,7 +61,7 @@ fn parser(text: &str) -> Parser<'_> {
     Parser::new_ext(text, Options::ENABLE_TABLES | Options::ENABLE_PLUSES_DELIMITED_METADATA_BLOCKS)
 }
 
-fn events(text: &str) -> Read<Vec<Line<'_>>> {
+pub(super) fn events(text: &str) -> Read<Vec<Line<'_>>> {
     let starts: Vec<usize> =
         std::iter::once(0).chain(text.match_indices('\n').map(|(at, _)| at + 1)).collect();
     let line_of = |offset: usize| starts.partition_point(|start| *start <= offset);
@@ -125,6 +125,11 @@ fn checked_name(name: &str) -> Read<&str> {
         return Ok(name);
     }
     Err(error_at(1, "a lesson's file name may contain only lower-case letters, digits and hyphens"))
+}
+
+/// The line of a byte in a text that starts on `first_line`.
+pub(super) fn line_at(text: &str, first_line: usize, offset: usize) -> usize {
+    first_line + text.get(..offset).unwrap_or(text).matches('\n').count()
 }
 
 fn error_at(line: usize, problem: impl Into<String>) -> MarkdownError {

@@ -8,11 +8,12 @@ use netsplit_sim::time::SimTime;
 
 use crate::document::expectation::Expectation;
 use crate::document::run_record::RunRecord;
-use crate::lesson::content::{Block, Lesson, Span, Stage};
+use crate::lesson::content::{Block, Lesson, Span};
 use crate::lesson::control::Control;
 use crate::lesson::find;
 use crate::lesson::markdown::MarkdownError;
-use crate::lesson::own::{OwnLesson, line_with};
+use crate::lesson::own::{OwnLesson, line_of_setting, line_with};
+use crate::lesson::stage::Setting;
 use crate::link::{self, fragment::parse_fragment};
 use crate::open::{check, open};
 
@@ -22,39 +23,61 @@ pub(super) fn errors(own: &OwnLesson) -> Vec<MarkdownError> {
     let (lesson, mut errors) = (&own.lesson, Vec::new());
     let mut note = |line, checked: Checked| errors.extend(at_line(line, checked));
     for (number, step) in lesson.steps.iter().enumerate() {
-        let line_of = |words: &str| line_in_step(own, number, words);
         let record = match lesson.record(number, None) {
             Ok(record) => record,
             Err(error) => {
                 // Later steps inherit the cause.
-                note(line_of("scenario ="), Err(error.into()));
+                note(line_of_cause(own, number, &error.to_string()), Err(error.into()));
                 break;
             }
         };
-        note(line_of("```step"), step.stage.iter().try_for_each(|stage| check_stage(stage, &record)));
-        for span in spans_of(lesson, number) {
-            if let Span::Control(label, control) = span {
-                note(line_of(&format!("[{label}]")), check_control(control, &record));
+        // Finding a setting parses the text again, so it is done only for errors.
+        let mut note_at = |from, path: &str, checked: Checked| {
+            if checked.is_err() {
+                note(line_of_setting(own.text(), from, path), checked);
             }
+        };
+        if let Some(stage) = &step.stage {
+            let (heading, start) = (own.heading(number), check_period(stage.at, None, &record));
+            note_at(
+                heading,
+                if start.is_ok() { "play" } else { "at" },
+                start.and(check_period(stage.at, stage.play, &record)),
+            );
+            note_at(
+                heading,
+                "select",
+                stage.select.map_or(Ok(()), |id| check_control(&Control::Select(id), &record)),
+            );
         }
         for block in &step.body {
             match block {
                 Block::Predict(predict) => {
-                    let mut choices = predict.choices.iter();
-                    note(predict.line as usize, check_period(predict.from, Some(predict.at), &record));
-                    note(
-                        predict.line as usize,
-                        choices.try_for_each(|it| check_expectation(&it.expect, &record)),
-                    );
+                    let line = predict.line as usize;
+                    note_at(line, "at", check_period(predict.from, Some(predict.at), &record));
+                    let mut checked =
+                        predict.choices.iter().map(|it| check_expectation(&it.expect, &record)).enumerate();
+                    if let Some((index, error)) = checked.find(|(_, checked)| checked.is_err()) {
+                        note_at(line, &format!("choice[{index}].expect"), error);
+                    }
                 }
                 Block::Goal(goal) if lesson.goal(&goal.name).is_ok_and(|(_, first)| first != goal) => {
-                    note(goal.line as usize, Err(format!("two goals are called {}", goal.name).into()));
+                    note_at(
+                        goal.line as usize,
+                        "name",
+                        Err(format!("two goals are called {}", goal.name).into()),
+                    );
                 }
                 Block::Goal(goal) => {
-                    note(goal.line as usize, check_period(None, goal.at, &record));
-                    note(goal.line as usize, check_expectation(&goal.expect, &record));
+                    note_at(goal.line as usize, "at", check_period(None, goal.at, &record));
+                    note_at(goal.line as usize, "expect", check_expectation(&goal.expect, &record));
                 }
                 _ => {}
+            }
+        }
+        for span in spans_of(lesson, number) {
+            if let Span::Control(label, control) = span {
+                note(line_in_step(own, number, &format!("[{label}]")), check_control(control, &record));
             }
         }
     }
@@ -85,9 +108,16 @@ fn line_in_step(own: &OwnLesson, step: usize, words: &str) -> usize {
     line_with(own.text(), if step == 0 { 1 } else { own.heading(step) }, words)
 }
 
-fn check_stage(stage: &Stage, record: &RunRecord) -> Checked {
-    check_period(stage.at, stage.play, record)?;
-    stage.select.map_or(Ok(()), |id| check_control(&Control::Select(id), record))
+/// The line of the setting that keeps a step's run from opening. Settings are added one by one until the problem appears.
+fn line_of_cause(own: &OwnLesson, step: usize, problem: &str) -> usize {
+    let has_problem =
+        |setting: &Setting| setting.clone().record().is_err_and(|error| error.to_string() == problem);
+    let flaws = Setting { doing: None, ..own.lesson.setting_of(step) };
+    let params = Setting { flaws: None, ..flaws.clone() };
+    let scenario = Setting { scenario: params.scenario.clone(), ..Setting::default() };
+    let growing = [("scenario", scenario), ("params", params), ("flaws", flaws)];
+    let key = growing.iter().find(|(_, setting)| has_problem(setting)).map_or("do", |(key, _)| key);
+    line_of_setting(own.text(), if has_problem(&own.lesson.setting) { 1 } else { own.heading(step) }, key)
 }
 
 fn check_period(from: Option<SimTime>, to: Option<SimTime>, record: &RunRecord) -> Checked {
