@@ -66,6 +66,9 @@ pub(super) fn in_webkit(suite: Suite<'_>) -> Result<Option<Counts>> {
     on_display.args(["--auto-servernum", "--server-args=-screen 0 1920x1200x24"]);
     on_display.arg(stories.get_program()).args(stories.get_args());
     on_display.envs(stories.get_envs().filter_map(|(name, value)| Some((name, value?))));
+    // After each compilation, JavaScriptCore on Linux interrupts the main thread with a signal, which can corrupt a
+    // running module. Its interpreter sends none.
+    on_display.envs([("JSC_useBBQJIT", "0"), ("JSC_useOMGJIT", "0")]);
     counts::run(on_display.env("WEBKITDRIVER", driver)).map(Some)
 }
 
