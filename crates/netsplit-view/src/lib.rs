@@ -6,6 +6,7 @@
 //! | module | what it holds |
 //! |---|---|
 //! | [`mod@format`] | numbers, times and lists as text |
+//! | [`tokens`] | font sizes and lengths from the style sheets |
 //! | [`geometry`] | points, polylines and sides |
 //! | [`svg`] | elements, paths, colours and text widths |
 //! | [`stage`] | where nodes, links, walls and messages are, what they show, and what they are called |
@@ -43,5 +44,7 @@ pub mod summary;
 pub mod svg;
 pub mod text;
 pub mod timeline;
+#[doc(hidden)]
+pub mod tokens;
 
 pub use compat::*;

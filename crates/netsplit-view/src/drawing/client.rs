@@ -9,6 +9,7 @@ use crate::stage::node_labels::Label;
 use crate::stage::node_picture::{Answer, ClientPicture};
 use crate::stage::words_place::LINE;
 use crate::svg::path_data as svg;
+use crate::tokens;
 
 use super::Content;
 use super::node::{arc, baseline};
@@ -91,8 +92,11 @@ pub fn operation(picture: &ClientPicture, sizes: &Sizes, board: &Board) -> Conte
     if picture.answer == Answer::Idle {
         return Content::Nothing;
     }
-    let x =
-        svg::nudge(board.to_px(picture.at).x, svg::text_width(&picture.operation, 12.8), board.element.width);
+    let x = svg::nudge(
+        board.to_px(picture.at).x,
+        svg::text_width(&picture.operation, tokens::LABEL),
+        board.element.width,
+    );
     result(&picture.operation, picture.answer, false, Point::new(x, sizes.client + 19.0))
 }
 

@@ -68,6 +68,16 @@ pub struct StageContent {
 }
 
 impl StageContent {
+    /// Shows the data of every server of a small cluster, even where the stage has no room for it beside the server.
+    /// It is for a text that may name the data. A graph or a figure shows it in its own way.
+    #[doc(hidden)]
+    pub fn show_all_data(&mut self, run: &dyn Run, scene: &Scene, board: &Board) {
+        let layout = &scene.layout;
+        if layout.diagram().is_none() && layout.plan().is_none() && layout.topology().servers <= 7 {
+            self.labels.place_all_data(run, Rc::make_mut(&mut self.picture), layout.sizes(board.size), board);
+        }
+    }
+
     /// Reads a run. In a presentation, the `selected` server stands out.
     pub fn new(
         run: &dyn Run,

@@ -11,6 +11,8 @@ use std::sync::OnceLock;
 
 use super::{Role, Theme};
 use crate::svg::measure::MONO;
+use crate::svg::path_data::num;
+use crate::tokens;
 
 /// The page's style sheets for drawings.
 const SHEETS: [&str; 9] = [
@@ -128,6 +130,10 @@ impl Style {
             "--font" => None,
             "--t-xs" => Some("11.5".to_owned()),
             "--t-s" => Some("13".to_owned()),
+            "--t-m" => Some(num(tokens::NAME)),
+            "--t-side" => Some(num(tokens::SIDE)),
+            "--t-label" => Some(num(tokens::LABEL)),
+            "--t-note" => Some(num(tokens::NOTE)),
             // Set by a class on the element or on one of its ancestors.
             _ => {
                 let around = |length: usize| self.property(&path[..length], name);
@@ -153,7 +159,7 @@ fn pixels(value: &str) -> Option<String> {
         Some(rem) => number(rem)? * 16.0,
         None => number(value.strip_suffix("px")?)?,
     };
-    Some(crate::svg::path_data::num(length))
+    Some(num(length))
 }
 
 /// Parses the rules of a style sheet that affect drawings.

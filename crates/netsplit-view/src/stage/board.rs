@@ -20,10 +20,16 @@ const PADDING: f64 = 10.0;
 const LOW: f64 = 340.0;
 
 impl Board {
-    /// Creates the board for a stage element of this size.
+    /// Creates the board for a picture of this size, with the usual rows for its words.
     pub fn new(width: f64, height: f64) -> Self {
+        let (head, foot) = rows(StageSize { width, height });
+        Self::with_rows(width, height, head, foot)
+    }
+
+    /// The board of a stage that has rows of these heights above and below its drawing.
+    #[doc(hidden)]
+    pub fn with_rows(width: f64, height: f64, head: f64, foot: f64) -> Self {
         let element = StageSize { width, height };
-        let (head, foot) = rows(element);
         let size = StageSize { width: width.max(1.0), height: (height - head - PADDING - foot).max(1.0) };
         Self { element, origin: Point::new(0.0, head + PADDING), size }
     }
@@ -76,7 +82,7 @@ impl Board {
     }
 }
 
-/// The heights of the rows above and below the drawing.
+/// The heights of the rows above and below the drawing of an exported picture.
 pub(crate) fn rows(StageSize { width, height }: StageSize) -> (f64, f64) {
     match height {
         ..240.0 => (28.0, 4.0),

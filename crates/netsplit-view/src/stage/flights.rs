@@ -13,6 +13,7 @@ use super::layout::{Sizes, StageSize};
 use super::scene::Scene;
 use super::wall_form::WallForm;
 use crate::geometry::Point;
+use crate::tokens;
 
 /// A message to draw.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -75,7 +76,7 @@ impl Dot {
 /// The width of a message that is drawn as this word, in pixels.
 #[doc(hidden)]
 pub fn pill_width(word: &str) -> f64 {
-    crate::svg::path_data::text_width(word, 12.0) + 12.0
+    crate::svg::path_data::text_width(word, tokens::NOTE) + 12.0
 }
 
 /// A dot's style, apart from its colour.

@@ -26,7 +26,7 @@ pub mod retiming;
 pub mod scene;
 #[doc(hidden)]
 pub mod sides;
-mod stale_reads;
+pub(crate) mod stale_reads;
 pub(crate) mod voters;
 pub mod wall;
 #[doc(hidden)]

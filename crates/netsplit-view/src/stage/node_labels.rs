@@ -9,12 +9,13 @@ use super::StagePicture;
 use super::board::Board;
 use super::layout::{Layout, Sizes};
 use super::link_picture::{LinkPicture, is_usual};
-use super::node_picture::{ROW_LETTER, StorePicture};
+use super::node_picture::{ROW_LETTER, StorePicture, named_rows};
 use super::results::{self, Detail, ResultLine};
 use super::voters::Voters;
 use super::words_place::{Area, LINE, NARROW};
 use crate::geometry::{self, Point};
 use crate::svg::path_data::{nudge, text_width};
+use crate::tokens;
 
 /// The size of a server's queue with its two lines of text, and without them.
 const QUEUE: [(f64, f64); 2] = [(76.0, 44.0), (24.0, 12.0)];
@@ -67,7 +68,8 @@ impl NodeLabels {
                 space.avoided = avoided;
                 let lines = results::lines(run, client, detail);
                 // The usual size keeps a label in its place while its text changes.
-                let width = lines.iter().map(|line| text_width(&line.text, 12.5)).fold(width, f64::max);
+                let width =
+                    lines.iter().map(|line| text_width(&line.text, tokens::LABEL)).fold(width, f64::max);
                 let height = LINE * rows.max(lines.len() as f64);
                 let is_placed = match detail {
                     Detail::Named => {
@@ -102,6 +104,37 @@ impl NodeLabels {
         let mut space = Space::new(picture, board, sizes, reserved);
         space.place_stores(picture, sizes);
         space.labels
+    }
+
+    /// Also places the data that has found no room beside its server. If it must stand further away, it becomes one
+    /// row of text with the server's name.
+    pub(crate) fn place_all_data(
+        &mut self,
+        run: &dyn Run,
+        picture: &mut StagePicture,
+        sizes: Sizes,
+        board: &Board,
+    ) {
+        let mut space =
+            Space { labels: std::mem::take(self), ..Space::new(picture, board, sizes, Vec::new()) };
+        let unplaced = Vec::from_iter(picture.nodes.iter_mut().filter(|it| space.labels.of(it.id).is_none()));
+        for node in unplaced {
+            let near = Some(sizes.arc + 8.0);
+            if size_of(&node.store, sizes)
+                .is_some_and(|size| space.place_nearest(node.id, node.at, size, near))
+            {
+                continue;
+            }
+            for row in named_rows(run, node) {
+                node.store = StorePicture::Rows { rows: vec![row], more: 0 };
+                if size_of(&node.store, sizes)
+                    .is_some_and(|size| space.place_nearest(node.id, node.at, size, None))
+                {
+                    break;
+                }
+            }
+        }
+        *self = space.labels;
     }
 
     /// The centre of a link's note, if it has one and there is room for it.
@@ -170,19 +203,47 @@ impl<'board> Space<'board> {
     fn place_stores(&mut self, picture: &StagePicture, sizes: Sizes) {
         self.avoided = None;
         for node in &picture.nodes {
-            let size = match &node.store {
-                StorePicture::Nothing => continue,
-                StorePicture::Log { earlier, cells } => {
-                    (sizes.cell * cells.len() as f64 + earlier_width(*earlier), 20.0)
-                }
-                StorePicture::Rows { rows, more } => {
-                    let least = if *more > 0 { 13 } else { 4 };
-                    let letters = rows.iter().map(|row| row.chars().count()).fold(least, usize::max);
-                    (letters as f64 * ROW_LETTER, 14.0 * (rows.len() + usize::from(*more > 0)) as f64 + 2.0)
-                }
-            };
-            self.place(node.id, node.at, sizes.arc + 1.0, size, Vec::new());
+            if let Some(size) = size_of(&node.store, sizes) {
+                self.place(node.id, node.at, sizes.arc + 1.0, size, Vec::new());
+            }
         }
+    }
+
+    /// Takes the clear area that is nearest to a node, if its edge is within `reach` of the node's centre and, where
+    /// that is limited, on its side of the walls. Returns whether there is one.
+    fn place_nearest(
+        &mut self,
+        id: NodeId,
+        at: Point,
+        (width, height): (f64, f64),
+        reach: Option<f64>,
+    ) -> bool {
+        const STRIDE: f64 = 6.0;
+        let (Board { origin, size, .. }, centre) = (*self.board, self.board.to_px(at));
+        let steps = |room: f64| (0..=(room / STRIDE) as i32).map(|step| f64::from(step) * STRIDE);
+        let mut best: Option<(f64, Area)> = None;
+        for (x, y) in steps(size.width - width).flat_map(|x| steps(size.height - height).map(move |y| (x, y)))
+        {
+            let corner = origin + Point::new(x, y);
+            let nearest = Point::new(
+                centre.x.clamp(corner.x, corner.x + width),
+                centre.y.clamp(corner.y, corner.y + height),
+            );
+            let (distance, area) = (nearest.distance(centre), Area { corner, width, height });
+            let is_across =
+                || self.walls.iter().any(|wall| geometry::first_meeting(centre, nearest, wall).is_some());
+            if best.is_none_or(|(least, _)| distance < least)
+                && reach.is_none_or(|reach| distance <= reach && !is_across())
+                && self.is_clear(&area)
+            {
+                best = Some((distance, area));
+            }
+        }
+        let Some((_, area)) = best else { return false };
+        self.labels.taken.push(area);
+        let offset = area.corner + Point::new(width / 2.0, 0.0) - centre;
+        self.labels.placed.push((id, Label { offset, lines: Vec::new() }));
+        true
     }
 
     /// In a corner of the drawing, or else in its middle.
@@ -212,7 +273,7 @@ impl<'board> Space<'board> {
     /// Short of the middle first, where the diagonals of a ring cross.
     fn place_note(&mut self, link: &LinkPicture) {
         let (from, to) = (self.board.to_px(link.from), self.board.to_px(link.to));
-        let area = |at: Point| Area::around(at, text_width(&link.label, 12.5), LINE);
+        let area = |at: Point| Area::around(at, text_width(&link.label, tokens::NOTE * 1.04), LINE);
         let beside = |along| [-9.0, 9.0].map(|down| from.towards(to, along) + Point::new(0.0, down));
         let mut places = [0.4, 0.5, 0.6, 0.3, 0.7].into_iter().flat_map(beside);
         if let Some(at) = places.find(|at| self.is_clear(&area(*at))) {
@@ -296,6 +357,21 @@ impl<'board> Space<'board> {
             && area.outside(self.board) < 1.0
             && self.labels.taken.iter().all(|other| area.covered(other) == 0.0)
             && !self.walls.iter().any(|wall| area.touches_wall(wall))
+    }
+}
+
+/// The width and height of a server's data; `None` if it has none.
+fn size_of(store: &StorePicture, sizes: Sizes) -> Option<(f64, f64)> {
+    match store {
+        StorePicture::Nothing => None,
+        StorePicture::Log { earlier, cells } => {
+            Some((sizes.cell * cells.len() as f64 + earlier_width(*earlier), 20.0))
+        }
+        StorePicture::Rows { rows, more } => {
+            let least = if *more > 0 { 13 } else { 4 };
+            let letters = rows.iter().map(|row| row.chars().count()).fold(least, usize::max);
+            Some((letters as f64 * ROW_LETTER, 14.0 * (rows.len() + usize::from(*more > 0)) as f64 + 2.0))
+        }
     }
 }
 

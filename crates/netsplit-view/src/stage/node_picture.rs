@@ -13,6 +13,7 @@ use super::scene::Scene;
 use crate::format;
 use crate::geometry::Point;
 use crate::svg::path_data::text_width;
+use crate::tokens;
 
 /// A server.
 #[derive(Clone, Debug, PartialEq)]
@@ -266,7 +267,9 @@ fn store(view: &NodeView, sizes: Sizes) -> StorePicture {
     let room = sizes.cells;
     match view.panels.first() {
         Some(Panel::Log(log)) if log.list_name().is_some() => {
-            let letters = (room as f64 * sizes.cell / ROW_LETTER) as usize;
+            // A lesson's text may name the items, so even a small stage shows the last few.
+            let least = if sizes.node >= LEAST_WITH_CAPTION { 16 } else { 0 };
+            let letters = ((room as f64 * sizes.cell / ROW_LETTER) as usize).max(least);
             let row = list_row(log, letters);
             row.map_or(StorePicture::Nothing, |row| StorePicture::Rows { rows: vec![row], more: 0 })
         }
@@ -282,6 +285,36 @@ fn store(view: &NodeView, sizes: Sizes) -> StorePicture {
             StorePicture::Rows { rows, more: (table.rows.len() - shown) as u64 }
         }
         _ => StorePicture::Nothing,
+    }
+}
+
+/// A server's data as one row with its name, for where it cannot stand beside the server. The longest form comes first.
+pub(super) fn named_rows(run: &dyn Run, node: &NodePicture) -> Vec<String> {
+    if run.only_value(node.id).is_some_and(|value| value == node.badge) {
+        return Vec::new();
+    }
+    let view = run.node_in(node.id, Window { width: 12, ..Window::END });
+    let row = |items: &[String], before: &str, after: &str| {
+        format!("{}: {before}{}{after}", node.name, items.join(" "))
+    };
+    let dots = |count: usize, total: u64| if (count as u64) < total { "…" } else { "" };
+    match view.panels.first() {
+        Some(Panel::Log(log)) => {
+            let item = |it: &LogCell| match log.list_name() {
+                Some(_) => it.title.clone(),
+                None => [it.label.clone(), format::subscript(it.epoch)].concat(),
+            };
+            let items = Vec::from_iter(log.entries.iter().map(item));
+            let tail = |count| row(&items[items.len() - count..], dots(count, log.last), "");
+            (1..=items.len().min(3)).rev().map(tail).collect()
+        }
+        Some(Panel::Table(table)) => {
+            let Some(first) = table.rows.first() else { return Vec::new() };
+            // The key and its value, or else the value alone.
+            let (cells, more) = (&first[..first.len().min(2)], dots(1, table.rows.len() as u64));
+            (0..cells.len()).map(|from| row(&cells[from..], "", more)).collect()
+        }
+        _ => Vec::new(),
     }
 }
 
@@ -397,5 +430,5 @@ pub(crate) fn operation_line(run: &dyn Run, row: &OpRow, step: Step) -> (String,
 
 /// Whether a name is set in the smaller font, in an outline of this radius.
 pub(crate) fn has_small_name(name: &str, radius: f64) -> bool {
-    radius < 18.0 || text_width(name, 15.0) > 2.0 * radius - 1.0
+    radius < 18.0 || text_width(name, tokens::NAME * 1.04) > 2.0 * radius - 1.0
 }

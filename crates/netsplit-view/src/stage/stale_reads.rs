@@ -36,7 +36,7 @@ pub(super) fn is_stale(run: &dyn Run, read: &OpRow) -> bool {
 }
 
 /// A client's first stale read since the latest wall was raised, as long as a wall stands.
-pub(super) fn first_behind_wall(run: &dyn Run, client: NodeId) -> Option<&OpRow> {
+pub(crate) fn first_behind_wall(run: &dyn Run, client: NodeId) -> Option<&OpRow> {
     let raised =
         run.script()[..run.applied()].iter().rfind(|it| matches!(it.what, Intervention::SetWall(..)))?.at;
     run.walls().first()?;

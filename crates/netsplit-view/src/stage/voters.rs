@@ -11,6 +11,7 @@ use super::words_place::LINE;
 use crate::geometry::Point;
 use crate::svg::element::{Content, element};
 use crate::svg::path_data::{text_width, translate};
+use crate::tokens;
 
 /// The room for a band's colour before its line in the key.
 const SWATCH: f64 = 18.0;
@@ -65,7 +66,7 @@ impl Voters {
 
     /// The width and height of the key, if there is one.
     pub(super) fn key_size(&self) -> Option<(f64, f64)> {
-        let width = self.sets.iter().map(|set| text_width(&set.text, 12.5)).reduce(f64::max)?;
+        let width = self.sets.iter().map(|set| text_width(&set.text, tokens::LABEL)).reduce(f64::max)?;
         Some((SWATCH + width, LINE * self.sets.len() as f64))
     }
 

@@ -7,9 +7,10 @@ use super::wall_picture::SideText;
 use crate::geometry::{self, Point};
 use crate::stage::StagePicture;
 use crate::svg::path_data::text_width;
+use crate::tokens;
 
 /// The size of a regular font that is as wide as the bold one of side labels.
-const SIDE_FONT: f64 = 14.0;
+const SIDE_FONT: f64 = tokens::SIDE * 1.08;
 /// The line height of side labels.
 pub(crate) const LINE: f64 = 16.0;
 /// Below this width a stage is a phone's.

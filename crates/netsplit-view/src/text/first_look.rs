@@ -9,6 +9,7 @@ use crate::stage::groups::components;
 use crate::stage::wall_picture::side_view;
 
 /// One or two sentences for the walls that are active at the cursor.
+#[deprecated(note = "the page shows one sentence above the stage instead")]
 pub fn first_look(run: &dyn Run) -> String {
     let whole = say!(
         "These servers store the same data. Cut the network between them: which clients still get answers?"
@@ -36,6 +37,7 @@ pub fn first_look(run: &dyn Run) -> String {
 }
 
 #[cfg(test)]
+#[expect(deprecated)]
 mod tests {
     use std::collections::BTreeMap;
 

@@ -68,11 +68,11 @@ fn is_open(run: &dyn Run, link: Link) -> bool {
     !run.is_cut(link) && !run.is_cut(link.reversed())
 }
 
-fn sides(run: &dyn Run) -> Vec<BTreeSet<NodeId>> {
+pub(super) fn sides(run: &dyn Run) -> Vec<BTreeSet<NodeId>> {
     groups::components(run.topology().servers(), |link| is_open(run, link))
 }
 
-fn reached(run: &dyn Run, client: NodeId) -> BTreeSet<NodeId> {
+pub(super) fn reached(run: &dyn Run, client: NodeId) -> BTreeSet<NodeId> {
     run.topology().servers().filter(|server| is_open(run, Link::new(client, *server))).collect()
 }
 
@@ -92,11 +92,43 @@ pub fn awaited_election(run: &dyn Run) -> Option<String> {
 
 /// A wall that cuts off the last client with its home, if the rest of the cluster can go on without them.
 pub fn better_wall(run: &dyn Run, layout: &Layout) -> Option<Partition> {
-    let client = run.topology().clients().last()?;
-    let is_cut_off = |id: NodeId| id == client || id == layout.home(client);
-    let rest = run.topology().servers().filter(|id| !is_cut_off(*id)).collect();
-    let sides = BTreeMap::from_iter(run.topology().everyone().map(|id| (id, usize::from(is_cut_off(id)))));
-    side_view(run, &rest).able.then(|| groups::sketch_for_groups(&sides, layout))
+    run.topology().clients().last().and_then(|_| minority(run, layout, 1))
+}
+
+/// The wall for a reader who has not said where: the last client with the largest minority that the others can do
+/// without, or else with its home alone.
+pub fn usual_wall(run: &dyn Run, layout: &Layout) -> Partition {
+    let mut sizes = (1..=run.topology().servers.saturating_sub(1) / 2).rev();
+    sizes
+        .find_map(|size| minority(run, layout, size))
+        .unwrap_or_else(|| around(&cut_off(run, layout, 1), layout))
+}
+
+/// `None` if it would take another client's home, or leave the rest unable to go on.
+fn minority(run: &dyn Run, layout: &Layout, size: u16) -> Option<Partition> {
+    let (topology, side) = (run.topology(), cut_off(run, layout, size));
+    let rest = topology.servers().filter(|id| !side.contains(id)).collect();
+    let mut others = topology.clients().filter(|id| !side.contains(id));
+    let takes_home = size > 1 && others.any(|client| side.contains(&layout.home(client)));
+    (side_view(run, &rest).able && !takes_home).then(|| around(&side, layout))
+}
+
+/// The last client, and so many servers from its home on.
+fn cut_off(run: &dyn Run, layout: &Layout, size: u16) -> BTreeSet<NodeId> {
+    let (client, servers) = (run.topology().clients().last(), run.topology().servers.max(1));
+    let first = client.map_or(servers - size, |client| layout.home(client).index());
+    (first..first + size).map(|index| NodeId::server(index % servers)).chain(client).collect()
+}
+
+fn around(side: &BTreeSet<NodeId>, layout: &Layout) -> Partition {
+    let sides = layout.topology().everyone().map(|id| (id, usize::from(side.contains(&id))));
+    groups::sketch_for_groups(&BTreeMap::from_iter(sides), layout)
+}
+
+/// Whether there have been faults, all of them walls, and none stands any more.
+pub fn is_healed(run: &dyn Run) -> bool {
+    let faults = fault::so_far(run);
+    !faults.is_empty() && faults.iter().all(|it| matches!(it.kind, FaultKind::Wall(_)) && it.end.is_some())
 }
 
 /// Which value has won and which write is lost, from when the replicas agree after the last wall until the next write.

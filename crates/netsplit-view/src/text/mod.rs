@@ -19,3 +19,5 @@ pub mod sentence;
 #[doc(hidden)]
 pub mod source_link;
 pub mod verdict;
+#[doc(hidden)]
+pub mod wall_effect;

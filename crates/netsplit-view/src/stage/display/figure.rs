@@ -9,13 +9,14 @@ use crate::geometry::Point;
 use crate::stage::words_place::Area;
 use crate::svg::element::{Content, element};
 use crate::svg::measure::{self, Weight};
+use crate::tokens;
 
 use super::chains::Chains;
 use super::plot::Lines;
 use super::{Plan, blocks};
 
 /// The font size of everything but the heading, as in display.css.
-pub(super) const LETTERS: f64 = 12.0;
+pub(super) const LETTERS: f64 = tokens::NOTE;
 const PADDING: f64 = 10.0;
 const HEADING: f64 = 21.0;
 

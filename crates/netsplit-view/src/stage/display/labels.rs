@@ -9,13 +9,14 @@ use crate::stage::scene::Scene;
 use crate::stage::words_place::Area;
 use crate::svg::element::{Content, element};
 use crate::svg::measure::{self, Weight};
+use crate::tokens;
 
 use super::arrange::middle;
 use super::plan::CELL_ROW;
 use super::{Plan, names};
 
 /// The font size, as in display.css.
-const LETTERS: f64 = 12.0;
+const LETTERS: f64 = tokens::NOTE;
 const LINE: f64 = 14.0;
 /// The most room that a label takes, and the least in which it says anything.
 const WIDEST: f64 = 180.0;

@@ -1,0 +1,107 @@
+//! What the standing walls have done to the clients, in one sentence that stays true while they stand.
+
+use netsplit_sim::id::NodeId;
+use netsplit_sim::intervention::Intervention;
+use netsplit_sim::run::{Run, Status};
+use netsplit_words::say;
+
+use super::lab_note::{reached, sides};
+use crate::stage::stale_reads;
+use crate::stage::wall_picture::side_view;
+
+/// The effect of the walls on the client that they affect most. It reports only what has happened.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct WallEffect {
+    /// The client.
+    pub client: NodeId,
+    /// How many running servers it reaches.
+    pub reached: usize,
+    /// How many servers there are.
+    pub servers: u16,
+    /// Whether its side has too few servers for reads or for writes.
+    pub is_short: bool,
+    /// Whether its side is short of servers, and its last read since the wall has failed.
+    pub reads_fail: bool,
+    /// The same for its last write.
+    pub writes_fail: bool,
+    /// Whether it has read a stale value since the wall.
+    pub has_read_stale: bool,
+}
+
+impl WallEffect {
+    /// `None` unless walls divide the servers, and there are clients.
+    pub fn of(run: &dyn Run) -> Option<Self> {
+        let applied = &run.script()[..run.applied()];
+        let raised = applied.iter().rfind(|it| matches!(it.what, Intervention::SetWall(..)))?.at;
+        sides(run).get(1)?;
+        let of_client = |client| {
+            let side = reached(run, client);
+            let is_short = !side_view(run, &side).able;
+            let has_failed = |reads: bool| {
+                let ended = run.history().iter().rev().take_while(|row| row.invoked.time >= raised);
+                let mut own = ended.filter(|row| row.client == client && row.operation.is_read() == reads);
+                let last = own.find_map(|row| Some((row.operation.function, row.returned_by(run.step())?.1)));
+                is_short && last.is_some_and(|(function, outcome)| outcome.is_failure(function))
+            };
+            Self {
+                client,
+                reached: side.iter().filter(|id| run.status(**id) != Status::Crashed).count(),
+                servers: run.topology().servers,
+                is_short,
+                reads_fail: has_failed(true),
+                writes_fail: has_failed(false),
+                has_read_stale: stale_reads::first_behind_wall(run, client).is_some(),
+            }
+        };
+        let all = run.topology().clients().map(of_client);
+        all.max_by_key(|it| (it.has_read_stale, it.has_shown(), it.is_short, usize::MAX - it.reached))
+    }
+
+    /// Whether a request has failed or a read was stale.
+    pub const fn has_shown(self) -> bool {
+        self.reads_fail || self.writes_fail || self.has_read_stale
+    }
+
+    /// The sentence.
+    pub fn sentence(self) -> String {
+        let Self { client, reached, servers, .. } = self;
+        match (self.has_read_stale, self.reads_fail, self.writes_fail) {
+            (true, _, true) => say!(
+                "{client} reaches {reached} of {servers} servers: it read a stale value, and cannot write.",
+                client,
+                reached,
+                servers
+            ),
+            (true, _, false) => say!(
+                "{client} reaches {reached} of {servers} servers. It got an answer, but a stale one.",
+                client,
+                reached,
+                servers
+            ),
+            (false, true, true) => say!(
+                "{client} reaches {reached} of {servers} servers: too few, so its requests fail.",
+                client,
+                reached,
+                servers
+            ),
+            (false, true, false) => say!(
+                "{client} reaches {reached} of {servers} servers: too few, so its reads fail.",
+                client,
+                reached,
+                servers
+            ),
+            (false, false, true) => say!(
+                "{client} reaches {reached} of {servers} servers: too few, so its writes fail.",
+                client,
+                reached,
+                servers
+            ),
+            (false, false, false) => say!(
+                "{client} now reaches only {reached} of {servers} servers. Watch what happens to its requests.",
+                client,
+                reached,
+                servers
+            ),
+        }
+    }
+}
