@@ -220,8 +220,8 @@
   /** @param {Event} event */
   function onError(event) {
     if (event.target instanceof HTMLScriptElement) {
-      // There is a plain text box without it.
-      if (event.target.id === 'editor') return;
+      // The page goes on without it, and says so where it is missed.
+      if (event.target.hasAttribute('data-optional')) return;
       var file = event.target.src || 'the start script’s modules';
       var text = location.protocol === 'file:' ? FROM_A_FILE : unable() || NOT_LOADED;
       draw({ text: text, detail: 'Could not load ' + file });

@@ -14,9 +14,12 @@ use netsplit_scenarios::lesson::content::LessonPlace;
 use netsplit_scenarios::link::Position;
 use netsplit_scenarios::link::fragment::Fragment;
 use netsplit_sim::run::Run;
+use netsplit_view::drawing::layers::StageContent;
 use netsplit_view::picture::{Options, Subject, What};
+use netsplit_view::stage::board::Board;
 use netsplit_view::stage::display::DISPLAYS;
 use netsplit_view::stage::graph::GRAPHS;
+use netsplit_view::stage::scene::Scene;
 use netsplit_view::summary::{self, Summary};
 use netsplit_view::text::outcome::Outcome;
 use yew::Html;
@@ -29,8 +32,10 @@ use crate::shell::text_view;
 use crate::stage::input::controller::StageController;
 use crate::stage::input::grip_name::GripName;
 use crate::stage::input::keys::KeyAction;
+use crate::stage::sentence::Sentence;
 use crate::state::drafts;
 use crate::state::judging::LiveResults;
+use crate::state::layout::Layout;
 use crate::state::model::teaching::change::LessonChange;
 use crate::state::model::teaching::goal_progress::Goals;
 use crate::state::model::teaching::own_lesson;
@@ -75,7 +80,9 @@ parts! {
         timeline: fn(&TransportProps, Drag) -> Html = transport::timeline::timeline,
         header_menu: fn(&AppHandle, &Model) -> Html = crate::shell::menu::menu,
         lab: fn(&AppHandle) -> Html = stage::lab_control::lab_control,
-        lab_note: fn(&AppHandle, Side) -> Option<Html> = stage::lab_note::lab_note,
+        lab_sentence: fn(&Model, Side) -> Option<Sentence> = stage::lab_note::lab_sentence,
+        place_wall: fn(&AppHandle) = stage::lab_note::place_wall,
+        tray: fn(&AppHandle, &Model, &Layout) -> Html = crate::shell::tray::tray,
         text_view: fn(&Model) -> Html = text_view::text_view,
         log: Panel = panel::log::log,
         events: Panel = panel::events::events,
@@ -115,6 +122,8 @@ parts! {
         open_text: fn(&mut Model, &str, &str) -> Result<Effects, Missing> = Model::open_lesson_text,
         open: fn(&mut Model, &LessonPlace, Fragment, Origin) -> Effects = Model::open_lesson,
         change: fn(&mut Model, LessonChange) -> Result<Effects, Missing> = Model::change_lesson,
+        act_for_host: fn(&mut Model, &str) -> Result<Effects, String> = Model::act_for_host,
+        show_all_data: fn(&mut StageContent, &dyn Run, &Scene, &Board) = StageContent::show_all_data,
         panel: Panel = panel::lesson,
         gallery: fn(&AppHandle) -> Html = dialog::gallery,
     }

@@ -28,7 +28,11 @@ impl Page {
     /// Shows a panel by its tab.
     pub async fn open_panel(&self, name: &str) {
         let tab = format!("document.getElementById('tab-{name}')");
-        self.until("the tabs are there", "document.querySelector('.tab')").await;
+        self.until("the tabs or the tray are there", "document.querySelector('.tab, .tray')").await;
+        if self.look(&format!("!{tab} && Boolean(document.querySelector('.tray'))")).await == true {
+            self.click("document.querySelector('.tray > button')").await;
+            return self.click(&format!("document.querySelector('.tray [name=tab-{name}]')")).await;
+        }
         // A closed sheet has only its main tabs.
         if self.look(&format!("!{tab}")).await == true {
             self.click("document.getElementById('tab-settings')").await;

@@ -133,6 +133,8 @@ fn key(name: &str) -> char {
         "ArrowLeft" => Key::Left,
         "ArrowRight" => Key::Right,
         "ArrowUp" => Key::Up,
+        "PageDown" => Key::PageDown,
+        "PageUp" => Key::PageUp,
         "ArrowDown" => Key::Down,
         _ => {
             let mut letters = name.chars();

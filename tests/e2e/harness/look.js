@@ -96,15 +96,15 @@ const overflowing = () => {
   return wide.concat(clipped).map((element) => element.outerHTML.slice(0, 120));
 };
 
-// What can be pressed and is smaller than 24 by 24 pixels. Words in a line of text may be as high as the line.
-const small_targets = () => {
+// What can be pressed and is smaller than so many pixels. Words in a line of text may be as high as the line.
+const small_targets = (least = 24) => {
   const targets = all('button, a[href], input, select, summary, [role=tab], [role=slider]').filter(isShown);
   const boxes = targets.filter((element) => !element.closest('p, li > span, .unseen, .prose')).map((element) => {
     const label = element.labels && element.labels[0];
     const { width, height } = (label || element).getBoundingClientRect();
     return { element, width, height };
   });
-  return boxes.filter(({ width, height }) => width > 1 && (width < 23.5 || height < 23.5))
+  return boxes.filter(({ width, height }) => width > 1 && Math.min(width, height) < least - 0.5)
     .map(({ element, width, height }) => `${Math.round(width)}x${Math.round(height)} ${element.outerHTML.slice(0, 100)}`);
 };
 

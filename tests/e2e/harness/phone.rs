@@ -17,11 +17,24 @@ impl Page {
         self.dev_tools("Network.emulateNetworkConditions", line).await;
     }
 
+    /// Makes the pointer a finger, in a window of this size.
+    pub async fn use_a_finger(&self, width: u32, height: u32) {
+        self.resize(width, height).await;
+        self.dev_tools("Emulation.setTouchEmulationEnabled", json!({ "enabled": true })).await;
+    }
+
+    /// Taps an element.
+    pub async fn tap(&self, element: &str) {
+        let spot = self.spot(element).await;
+        self.touch(spot, spot).await;
+    }
+
     /// Touches, moves, holds still and releases. Releasing while moving would start a fling, and the browser
     /// would use the next tap only to stop it.
     pub async fn touch(&self, from: Spot, to: Spot) {
         const STEPS: u32 = 10;
         const RESTS: u32 = 40;
+        let (from, to) = (self.in_window(from), self.in_window(to));
         let at = |spot: Spot| json!([{ "x": spot.x, "y": spot.y }]);
         let put = async |kind: &str, points| {
             self.dev_tools("Input.dispatchTouchEvent", json!({ "type": kind, "touchPoints": points })).await;

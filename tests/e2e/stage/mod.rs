@@ -1,5 +1,6 @@
 //! Walls, labs and time on the stage.
 
+mod article;
 mod both_runs;
 mod cap_lab;
 mod changing_sides;
@@ -7,7 +8,9 @@ mod frames;
 mod labs;
 mod operating;
 mod partition;
+mod presenting;
 mod rest;
+mod sizes;
 mod time;
 mod time_and_peers;
 pub(crate) mod time_machine;

@@ -167,3 +167,25 @@ fn finally_all_awake(nodes) { nodes.all(|node| node.awake) }
     })
     .await;
 }
+
+#[tokio::test]
+async fn a_failed_download_of_the_zip_library_is_told_in_its_tab_and_can_be_tried_again() {
+    tell("scorm-without-zip", async |story| {
+        // The console reports the download.
+        story.fails_on_purpose();
+        let page = story.cold().await;
+        // Otherwise the service worker would have the library.
+        page.dev_tools("Network.enable", json!({})).await;
+        page.dev_tools("Network.setBypassServiceWorker", json!({ "bypass": true })).await;
+        page.go("#lesson=clocks").await;
+        page.dev_tools("Network.setBlockedURLs", json!({ "urls": ["*/zip-*"] })).await;
+        page.click("button(/^Share$/)").await;
+        page.click("document.getElementById('share-tab-scorm')").await;
+        page.click("button(/^Save the package$/)").await;
+        page.until("the tab says what is missing", "/zip library/.test(dialog(/Share/).textContent)").await;
+        assert_eq!(page.look("all('.failure').length").await, 0);
+        page.dev_tools("Network.setBlockedURLs", json!({ "urls": [] })).await;
+        saved_by(&page, "button(/^Save the package$/)").await;
+    })
+    .await;
+}

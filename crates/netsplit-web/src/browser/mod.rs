@@ -10,6 +10,7 @@ pub(crate) mod loading;
 pub mod panic_hook;
 pub mod size;
 pub mod slices;
+pub(crate) mod window;
 pub(crate) mod zip;
 
 use netsplit_words::say;
@@ -68,7 +69,7 @@ pub fn bring_editor() {
     let made = document.create_element("script").ok().zip(document.head()).zip(file);
     if let Some(((script, head), file)) = made {
         // Setting these attributes cannot fail, and the head accepts any element.
-        let set = [("id", ID), ("type", "module"), ("src", &*file)]
+        let set = [("id", ID), ("data-optional", ""), ("type", "module"), ("src", &*file)]
             .map(|(name, value)| script.set_attribute(name, value));
         let _brought = set.into_iter().all(|set| set.is_ok()).then(|| head.append_child(&script));
     }
@@ -105,15 +106,6 @@ pub fn set_language(code: &str) {
 pub(crate) fn is_framed() -> bool {
     web_sys::window()
         .is_some_and(|window| window.parent().ok().flatten().is_some_and(|parent| parent != window))
-}
-
-/// Sets the size of text and controls, in percent. Everything that contains text is sized relative to the root font.
-pub fn set_zoom(percent: u32) {
-    let root = document().and_then(|document| document.document_element());
-    if let Some(root) = root.and_then(|root| root.dyn_into::<HtmlElement>().ok()) {
-        // If this fails, text keeps its size.
-        let _set = root.style().set_property("font-size", &[&percent.to_string(), "%"].concat());
-    }
 }
 
 /// The value that this site has stored under a key, if storage is available.

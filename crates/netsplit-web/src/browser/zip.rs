@@ -27,7 +27,10 @@ async fn load() -> Result<(), JsValue> {
     let (document, address) = document().zip(library()).ok_or(JsValue::NULL)?;
     let script: HtmlElement = document.create_element("script")?.unchecked_into();
     script.set_attribute("type", "module")?;
-    script.set_attribute("src", &address)?;
+    // The boot script reports the failure of any other script as fatal.
+    script.set_attribute("data-optional", "")?;
+    // Browsers remember that a module has failed, so each attempt needs an address of its own.
+    script.set_attribute("src", &format!("{address}#{}", super::fresh_seed()))?;
     let loaded = Promise::new(&mut |resolve, reject| {
         script.set_onload(Some(&resolve));
         script.set_onerror(Some(&reject));

@@ -6,6 +6,9 @@ use serde_json::Value;
 use crate::state::options::Theme;
 use crate::state::options::choice::Named;
 
+/// Enough for a wall that names every participant of the largest run.
+const LONGEST_ACTION: usize = 2_000;
+
 /// A request from the host.
 #[derive(Clone, Debug, PartialEq)]
 pub enum HostRequest {
@@ -69,6 +72,8 @@ pub enum HostCommand {
     ExportSvg,
     /// Change the theme.
     Theme(Theme),
+    /// Perform the action of a lesson's `do:` link.
+    Do(String),
 }
 
 /// Parses a message, if it is meant for this page.
@@ -124,10 +129,17 @@ fn command(of: &str, message: &Value) -> Result<HostCommand, String> {
         "reset" => Ok(HostCommand::Reset),
         "getState" => Ok(HostCommand::GetState),
         "exportSvg" => Ok(HostCommand::ExportSvg),
+        "do" => {
+            match message["action"].as_str() {
+                Some(action) if action.len() <= LONGEST_ACTION => Ok(HostCommand::Do(action.to_owned())),
+                _ => Err(say!("do needs an action of at most 2,000 letters, such as cut:n1,n2|n3 or heal.")
+                    .to_owned()),
+            }
+        }
         "theme" => theme(&message["theme"]),
         _ => Err(say!(
-            "Unknown command {name}: the commands are load, play, pause, step, seek, reset, getState, exportSvg \
-             and theme.",
+            "Unknown command {name}: the commands are load, play, pause, step, seek, reset, getState, exportSvg, \
+             theme and do.",
             name = clipped(of),
         )),
     }

@@ -14,7 +14,7 @@ use super::run_command::run_command;
 use super::state::state;
 use crate::browser::delayed_task::DelayedTask;
 use crate::browser::{self, frame};
-use crate::parts::{ANALYSIS, WORK};
+use crate::parts::{ANALYSIS, LESSONS, WORK};
 use crate::state::model::{Effects, Model, needs_to_open};
 use crate::state::msg::Msg;
 
@@ -170,6 +170,7 @@ pub(crate) fn needs(asked: &HostRequest) -> Result<(), Missing> {
         HostRequest::HostCommand { command: Ok(HostCommand::LoadDocument(text)), .. } => {
             needs_to_open("", Some(text))
         }
+        HostRequest::HostCommand { command: Ok(HostCommand::Do(_)), .. } => LESSONS.get().map(drop),
         HostRequest::HostCommand { command: Ok(HostCommand::ExportSvg), .. } => ANALYSIS.get().map(drop),
         _ => Ok(()),
     }

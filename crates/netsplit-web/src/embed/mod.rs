@@ -19,7 +19,7 @@ pub mod inline;
 pub mod keyboard_exit;
 pub mod keys;
 pub mod observers;
-mod overlay;
+pub(crate) mod overlay;
 pub mod progress;
 pub mod reported_state;
 pub mod run_command;

@@ -1,5 +1,4 @@
-//! Overlays in a corner of the stage: the link from an embedded page to the full page, and the question that
-//! hides claims until it is answered.
+//! The link from an embedded page to the full page, and the question that hides claims until it is answered.
 
 use netsplit_words::say;
 use wasm_bindgen::JsCast;
@@ -11,16 +10,11 @@ use crate::state::model::{Model, Prediction};
 use crate::state::msg::Msg;
 use crate::state::stage_contract::AppHandle;
 use crate::widgets::button::{ButtonStyle, button};
+use crate::widgets::icon::Icon;
 
-/// The overlays in a corner of the stage, if any.
+/// The question in a corner of the stage, while it is open.
 pub fn corner(app: &AppHandle, model: &Model) -> Html {
-    let options = model.options();
-    html! {
-        <>
-            if model.keeps_verdict() && model.lesson().is_none() { { question(app) } }
-            if options.embed && options.allow_links { { way_out(app) } }
-        </>
-    }
+    html! { if model.keeps_verdict() && model.lesson().is_none() { { question(app) } } }
 }
 
 fn question(app: &AppHandle) -> Html {
@@ -36,7 +30,7 @@ fn question(app: &AppHandle) -> Html {
 
 /// A link that opens this moment of the run in a new window. The URL is built on click, because during
 /// playback it would change every frame.
-fn way_out(app: &AppHandle) -> Html {
+pub(crate) fn way_out(app: &AppHandle, has_words: bool) -> Html {
     let app = app.clone();
     let onclick = Callback::from(move |event: MouseEvent| {
         let anchor = event.current_target().and_then(|target| target.dyn_into::<HtmlAnchorElement>().ok());
@@ -46,20 +40,12 @@ fn way_out(app: &AppHandle) -> Html {
             anchor.set_href(&[address::page(), fragment].concat());
         }
     });
+    let name = say!("Open in Netsplit");
+    let class = if has_words { "way-out button framed" } else { "way-out button icon" };
     html! {
-        <nav class="way-out-place" aria-label={say!("Leave this page")}>
-            <a
-                class="way-out"
-                href={address::page()}
-                target="_blank"
-                rel="noopener"
-                aria-label={say!("Open in Netsplit")}
-                title={say!("Open in Netsplit")}
-                {onclick}
-            >
-                <span class="way-out-words" aria-hidden="true">{ say!("Open in Netsplit") }{ " " }</span>
-                <span aria-hidden="true">{ "↗" }</span>
-            </a>
-        </nav>
+        <a {class} href={address::page()} target="_blank" rel="noopener" aria-label={name} title={name} {onclick}>
+            if has_words { { name } }
+            { Icon::Leave.draw() }
+        </a>
     }
 }

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use super::host_request::HostCommand;
 use super::state::state;
-use crate::parts::ANALYSIS;
+use crate::parts::{ANALYSIS, LESSONS};
 use crate::state::model::{Effects, Model};
 use crate::state::msg::{Msg, Origin};
 use crate::state::options;
@@ -40,6 +40,13 @@ pub fn run_command(
         }
         HostCommand::SeekStep(step) => moved(model, Msg::SeekStep(Step(step)), clock),
         HostCommand::Reset => moved(model, Msg::Reset, clock),
+        HostCommand::Do(action) => {
+            let lessons = LESSONS.get().map_err(|_| not_loaded());
+            match lessons.and_then(|lessons| (lessons.act_for_host)(model, &action)) {
+                Ok(effects) => arrive(model, effects, clock),
+                Err(reason) => (Effects::default(), Err(reason)),
+            }
+        }
         HostCommand::Theme(theme) => {
             let effects = model.update(Msg::Theme(theme));
             (effects, Ok(answer(model)))
@@ -65,7 +72,16 @@ fn load(model: &mut Model, msg: Msg) -> (Effects, Result<Value, String>) {
 fn moved(model: &mut Model, msg: Msg, clock: &dyn Fn() -> f64) -> (Effects, Result<Value, String>) {
     // In a comparison, the host's step numbers refer to the first run.
     model.update(Msg::TakeUp(Side::First));
-    let mut effects = model.update(msg);
+    let effects = model.update(msg);
+    arrive(model, effects, clock)
+}
+
+/// Completes a seek that a command has begun.
+fn arrive(
+    model: &mut Model,
+    mut effects: Effects,
+    clock: &dyn Fn() -> f64,
+) -> (Effects, Result<Value, String>) {
     for _ in 0..MOST_SLICES {
         if !matches!(model.playback().drive, Drive::Go(_)) {
             return (effects, Ok(answer(model)));
@@ -75,13 +91,14 @@ fn moved(model: &mut Model, msg: Msg, clock: &dyn Fn() -> f64) -> (Effects, Resu
     (effects, Err(say!("The run has not reached that moment yet.").to_owned()))
 }
 
+fn not_loaded() -> String {
+    say!("Part of the page failed to load: the connection may be down, or the site was updated.").to_owned()
+}
+
 /// An image of the stage at this moment, in light colours unless the page is dark. Its metadata identifies
 /// the run, so that dropping the image on the page reopens it.
 fn picture(model: &Model) -> Result<String, String> {
-    let analysis = ANALYSIS.get().map_err(|_| {
-        say!("Part of the page failed to load: the connection may be down, or the site was updated.")
-            .to_owned()
-    })?;
+    let analysis = ANALYSIS.get().map_err(|_| not_loaded())?;
     let session = model.session();
     let subject =
         Subject { layout: session.layout().clone(), ..Subject::new(session.record(), session.run()) };

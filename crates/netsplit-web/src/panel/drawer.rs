@@ -2,12 +2,12 @@
 
 use netsplit_words::say;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 use yew::prelude::{Callback, Html, KeyboardEvent, PointerEvent, html};
 
 use super::tabs::tabs;
 use super::{BELOW, DetailsProps, actions, content};
-use crate::browser;
+use crate::browser::window;
 use crate::parts::ANALYSIS;
 use crate::state::msg::{Choices, Msg, Panel};
 use crate::state::stage_contract::AppHandle;
@@ -52,8 +52,8 @@ fn grip(props: &DetailsProps) -> Html {
             return;
         };
         if let Some(drawer) = grip.parent_element() {
-            let bottom = drawer.get_bounding_client_rect().bottom();
-            resize(&dragged, choices, bottom as i32 - event.client_y());
+            let (_, y) = window::pointer_in(&drawer, &event);
+            resize(&dragged, choices, drawer.client_height() - y as i32);
         }
     });
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
@@ -95,13 +95,6 @@ fn capture(event: PointerEvent) {
     }
 }
 
-/// A style attribute would violate the page's content security policy; setting a property does not.
 fn resize(app: &AppHandle, choices: Choices, wanted: i32) {
-    let height = wanted.clamp(HEIGHTS.0, HEIGHTS.1);
-    let root = browser::document().and_then(|document| document.document_element());
-    if let Some(root) = root.and_then(|root| root.dyn_into::<HtmlElement>().ok()) {
-        // The height stays as it is if it cannot be set.
-        let _set = root.style().set_property("--drawer-height", &[&height.to_string(), "px"].concat());
-    }
-    app.send(Msg::Choose(Choices { height: Some(height), ..choices }));
+    app.send(Msg::Choose(Choices { height: Some(wanted.clamp(HEIGHTS.0, HEIGHTS.1)), ..choices }));
 }

@@ -45,6 +45,7 @@ use crate::widgets::button::icon_button;
 use crate::widgets::icon::Icon;
 
 use settings::SettingsPanel;
+pub(crate) use tabs::buttons;
 use tabs::tabs;
 
 /// The properties that every panel receives.
@@ -66,6 +67,10 @@ pub struct DetailsProps {
     pub panels: Panels,
     /// Where the panels stand.
     pub frame: Frame,
+    /// Whether a closed drawer or sheet shows its tabs.
+    pub has_tabs: bool,
+    /// The panel that the sheet shows without tabs, because it is the reader's task and room is short.
+    pub task: Option<Panel>,
     /// The panel in the drawer; `None` if closed.
     pub drawer: Option<Panel>,
     /// The content of the side panel; `None` if closed.
@@ -138,11 +143,11 @@ pub fn Details(props: &AllProps) -> Html {
     let part = |revision| DetailsProps { revision, ..of.clone() };
     let any = |all: &[Panel]| !of.panels.of(all).is_empty();
     let panels = if of.has_sheet() {
-        html! { if any(&ALL) { <Sheet ..part(turns.drawer) /> } }
+        html! { if any(&ALL) && (of.has_tabs || of.there(of.sheet).is_some()) { <Sheet ..part(turns.drawer) /> } }
     } else {
         html! {
             <>
-                if any(&BELOW) { <Drawer ..part(turns.drawer) /> }
+                if any(&BELOW) && (of.has_tabs || of.there(of.drawer).is_some()) { <Drawer ..part(turns.drawer) /> }
                 if any(&BESIDE) { <Side ..part(turns.side) /> }
             </>
         }
@@ -214,6 +219,9 @@ fn side_lesson(props: &DetailsProps, shown: Panel) -> Html {
 
 fn sheet(props: &DetailsProps) -> Html {
     let shown = props.there(props.sheet);
+    if let Some(task) = shown.filter(|_| shown == props.task) {
+        return task_sheet(props, task);
+    }
     let offered = props.app.read(|model| {
         let has_load = !model.session().run().extension().load.is_empty();
         let main = if has_load { &MAIN_UNDER_LOAD } else { &MAIN };
@@ -237,6 +245,16 @@ fn sheet(props: &DetailsProps) -> Html {
                 if keeps_lesson { { side_lesson(props, shown) } }
                 if !keeps_lesson || shown != Panel::Lesson { { content(props, shown) } }
             }
+        </section>
+    }
+}
+
+fn task_sheet(props: &DetailsProps, task: Panel) -> Html {
+    html! {
+        <section class="area-sheet panel open" aria-label={task.title()}>
+            <div class="panel-content" id={task.id()} role="group" aria-label={task.title()} tabindex="0">
+                { view_of(task).map(|view| view(props)).unwrap_or_default() }
+            </div>
         </section>
     }
 }

@@ -4,8 +4,10 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::{Callback, Html, KeyboardEvent, MouseEvent, html};
 
+use super::ALL;
 use super::actions::MEASURES;
 use crate::browser;
+use crate::state::model::Model;
 use crate::state::msg::{Msg, Panel};
 use crate::state::stage_contract::AppHandle;
 
@@ -34,6 +36,22 @@ pub(super) fn tabs(app: &AppHandle, label: &'static str, panels: &[Panel], shown
             { for panels.iter().map(|panel| tab(app, *panel, title(*panel), shown == Some(*panel), stop == Some(*panel))) }
         </div>
     }
+}
+
+/// A button for each panel that is closed, for where the tabs have no room.
+pub(crate) fn buttons(app: &AppHandle, model: &Model) -> Html {
+    let ui = model.ui();
+    let open = if ui.has_sheet() { [ui.sheet; 2] } else { [ui.side, ui.drawer] };
+    let button = |panel: Panel| {
+        html! { <button type="button" class="button framed" name={panel.tab_id()} onclick={app.sends(Msg::Panel(panel))}>{ panel.title() }</button> }
+    };
+    model
+        .shown_panels()
+        .of(&ALL)
+        .into_iter()
+        .filter(|panel| !open.contains(&Some(*panel)))
+        .map(button)
+        .collect()
 }
 
 fn tab(app: &AppHandle, panel: Panel, title: &'static str, chosen: bool, stop: bool) -> Html {

@@ -2,11 +2,11 @@
 
 use netsplit_scenarios::gallery::labs::{LABS, Lab};
 use netsplit_words::{say, told};
-use yew::prelude::{Html, html};
+use yew::prelude::{Html, classes, html};
 
-use crate::browser::language;
 use crate::browser::loading::need;
 use crate::parts::CONTROLS;
+use crate::state::layout::Header;
 use crate::state::model::Model;
 use crate::state::msg::{Dialog, Msg, Origin, Panel, Popover};
 use crate::state::options::Lock;
@@ -15,22 +15,18 @@ use crate::widgets::button::{ButtonStyle, button, icon_key};
 use crate::widgets::icon::Icon;
 
 /// The header bar.
-pub fn header(app: &AppHandle, model: &Model) -> Html {
+pub fn header(app: &AppHandle, model: &Model, room: Header) -> Html {
     let (session, ui) = (model.session(), model.ui());
     // Otherwise Settings is a tab.
     let is_side_closed = !ui.has_sheet() && ui.side.is_none();
     let locked = model.closed(Lock::Scenario);
     let protocol = session.run().about().title;
-    // A scenario's title often gives away the answer to a lesson's prediction.
-    let lesson = model.lesson().filter(|learning| learning.shows_its_run());
-    let title = language::of_document(lesson.map_or(&session.scenario().title, |it| &it.lesson().title));
-    let title = if title.is_empty() { protocol } else { title };
+    let title = Some(model.title()).filter(|title| !title.is_empty()).unwrap_or(protocol);
+    let (is_short, has_labs) = (room == Header::Short, has_labs(model, room));
     html! {
-        <header class="bar">
-            <span class="brand">{ "Netsplit" }</span>
-            if locked.is_none() {
-                <nav class="labs" aria-label={say!("Labs")}>{ labs(app, model) }</nav>
-            }
+        <header class={classes!("bar", is_short.then_some("is-short"))}>
+            if !is_short { <span class="brand">{ "Netsplit" }</span> }
+            if has_labs { <nav class="labs" aria-label={say!("Labs")}>{ labs(app, model) }</nav> }
             <h1 class="crumb-head">
                 <button
                     type="button"
@@ -40,11 +36,11 @@ pub fn header(app: &AppHandle, model: &Model) -> Html {
                     title={locked}
                     onclick={app.sends(Msg::OpenDialog(Dialog::Gallery))}
                 >
-                    if title != protocol {
+                    if title != protocol && room == Header::Full {
                         <span class="protocol">{ protocol }</span>
                         <span class="sep protocol" aria-hidden="true">{ "›" }</span>
                     }
-                    <span class="where">{ title }</span>
+                    <span class={if is_short && has_labs { "unseen" } else { "where" }}>{ title }</span>
                     { Icon::Down.draw() }
                 </button>
             </h1>
@@ -52,30 +48,37 @@ pub fn header(app: &AppHandle, model: &Model) -> Html {
                 <span class="pill badge-warn">{ say!("modified protocol") }</span>
             }
             <span class="grow" />
-            if model.sides().can_undo() {
+            if ui.greets && !is_short { { first_lesson(app, ButtonStyle::Framed) } }
+            if model.sides().can_undo() && !(is_short && has_labs) {
                 { icon_key(Icon::Undo, say!("Undo the last change"), Some("Control+Z"), app.sends(Msg::Undo)) }
             }
-            <span class="wide">
-                if model.sides().can_redo() {
-                    { icon_key(Icon::Redo, say!("Redo"), Some("Control+Y"), app.sends(Msg::Redo)) }
-                }
-                if is_side_closed {
-                    { button(ButtonStyle::Quiet, say!("Settings"), app.sends(Msg::Panel(Panel::Settings))) }
-                }
-            </span>
-            if model.sides().versus().is_some() { { end_comparison(app) } }
+            if model.sides().can_redo() && !is_short {
+                { icon_key(Icon::Redo, say!("Redo"), Some("Control+Y"), app.sends(Msg::Redo)) }
+            }
+            if is_side_closed { { button(ButtonStyle::Quiet, say!("Settings"), app.sends(Msg::Panel(Panel::Settings))) } }
+            if model.sides().versus().is_some() { { end_comparison(app, room) } }
             { more(app, model) }
             { button(ButtonStyle::Primary, say!("Share"), app.sends(Msg::OpenDialog(Dialog::Share))) }
         </header>
     }
 }
 
-fn end_comparison(app: &AppHandle) -> Html {
+/// Whether the header has the labs. A short one has them in place of a lab's title, and otherwise the menu has them.
+pub(super) fn has_labs(model: &Model, room: Header) -> bool {
+    model.closed(Lock::Scenario).is_none() && (room > Header::Short || model.lab().is_some())
+}
+
+/// The way on for somebody who has come without a link.
+pub(super) fn first_lesson(app: &AppHandle, style: ButtonStyle) -> Html {
+    button(style, say!("First lesson"), app.sends(Msg::Open("#lesson=first-cut".to_owned(), Origin::Inside)))
+}
+
+fn end_comparison(app: &AppHandle, room: Header) -> Html {
     let name = say!("End the comparison");
     html! {
         <button type="button" class="button compare" aria-label={name} title={name} onclick={app.sends(Msg::EndComparison)}>
             { Icon::Compare.draw() }
-            <span class="wide" aria-hidden="true">{ name }</span>
+            if room == Header::Full { <span aria-hidden="true">{ name }</span> }
         </button>
     }
 }

@@ -4,8 +4,11 @@ use netsplit_words::say;
 use yew::prelude::{Html, html};
 
 use super::{header, seed};
+use crate::browser::window;
+use crate::stage::lab_control::{has_room_for_switch, real_switch};
+use crate::state::layout::Header;
 use crate::state::model::Model;
-use crate::state::msg::{Dialog, Frame, Msg};
+use crate::state::msg::{Dialog, Msg};
 use crate::state::options::{Lock, Theme};
 use crate::state::stage_contract::AppHandle;
 use crate::widgets::actions::{find_a_run, language_switch, write_protocol};
@@ -22,15 +25,25 @@ pub(crate) fn menu(app: &AppHandle, model: &Model) -> Html {
         Theme::Dark => say!("Theme: dark. Switch to high contrast"),
         Theme::Contrast => say!("Theme: high contrast. Switch to the system’s"),
     };
-    let (is_narrow, may_open) = (ui.frame == Frame::Stacked, model.closed(Lock::Scenario).is_none());
+    let (layout, may_open) = (model.layout(), model.closed(Lock::Scenario).is_none());
+    let (is_narrow, header_has_labs) =
+        (layout.header == Header::Short, header::has_labs(model, layout.header));
+    let present = app.sends(Msg::Present(true)).reform(|event| {
+        window::fill_screen(true);
+        event
+    });
     let content = html! {
         <>
-            if may_open {
+            if may_open && !header_has_labs {
                 <div class="menu-labs" onclick={app.sends(Msg::Popover(None))}>{ header::labs(app, model) }</div>
             }
             <div class="menu-group" onclick={app.sends(Msg::Popover(None))}>
+                if is_narrow && ui.greets { { header::first_lesson(app, ButtonStyle::Quiet) } }
+                if !has_room_for_switch(&layout) { { real_switch(app, model) } }
+                if is_narrow && header_has_labs && model.sides().can_undo() { { item(say!("Undo"), Msg::Undo) } }
                 if is_narrow && model.sides().can_redo() { { item(say!("Redo"), Msg::Redo) } }
                 if model.sides().versus().is_none() { { item(say!("Compare"), Msg::OpenDialog(Dialog::Compare)) } }
+                { button(ButtonStyle::Quiet, say!("Present"), present) }
                 { find_a_run(app, ButtonStyle::Quiet) }
                 if may_open {
                     { write_protocol(app, ButtonStyle::Quiet) }

@@ -6,6 +6,7 @@ use web_sys::{Element, Event, EventTarget, MouseEvent, SvgElement};
 use yew::prelude::NodeRef;
 
 use super::input::grip_name::GripName;
+use crate::browser::window;
 
 /// The grip that an event happened on.
 pub fn grip_of_event(event: &Event) -> Option<GripName> {
@@ -32,8 +33,8 @@ pub fn is_of(root: &NodeRef, event: &Event) -> bool {
 
 /// The pointer position, in pixels relative to the stage.
 pub fn pixel(root: &NodeRef, event: &MouseEvent) -> Option<Point> {
-    let bounds = root.cast::<Element>()?.get_bounding_client_rect();
-    Some(Point::new(f64::from(event.client_x()) - bounds.x(), f64::from(event.client_y()) - bounds.y()))
+    let (x, y) = window::pointer_in(&root.cast::<Element>()?, event);
+    Some(Point::new(x, y))
 }
 
 /// The drawing inside the stage.

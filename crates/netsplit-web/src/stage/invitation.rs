@@ -1,12 +1,21 @@
-//! Shown once, on an untouched page: a wall that invites the user to drag it onto the cluster.
+//! The wall that waits at the edge of the stage, to be dragged onto the cluster or tapped.
 
+use netsplit_view::geometry::Point;
 use netsplit_view::stage::board::Board;
 use netsplit_view::stage::layout::Layout;
 use netsplit_words::say;
 use yew::prelude::{Html, classes, html};
 
+use super::input::controller::StageController;
 use super::input::gesture::WallDirection;
 use super::input::grip_name::GripName;
+use super::shown::StageSnapshot;
+use crate::browser::loading::when_possible;
+use crate::parts::CONTROLS;
+use crate::state::layout::{Part, Task};
+use crate::state::model::Model;
+use crate::state::msg::{Msg, Tool};
+use crate::state::stage_contract::{AppHandle, StageProps};
 
 /// A corner on the left.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -15,7 +24,7 @@ pub enum Corner {
     Lower,
 }
 
-/// The corner area that the invitation needs, in pixels, including a node's radius.
+/// The corner area that the wall needs with its sentence, in pixels, including a node's radius.
 const ROOM: (f64, f64) = (190.0, 200.0);
 
 /// A corner without nodes; `None` if the stage is crowded.
@@ -33,18 +42,68 @@ pub fn free_corner(layout: &Layout, board: &Board) -> Option<Corner> {
     }
 }
 
-/// The invitation.
-pub fn invitation(corner: Corner) -> Html {
-    let is_low = (corner == Corner::Lower).then_some("is-low");
+/// The corner that is further from the nearest node, for a wall that needs little room.
+fn emptier_corner(layout: &Layout, board: &Board) -> Corner {
+    let room = |y| {
+        let corner = board.to_px(Point::new(0.0, y));
+        layout
+            .topology()
+            .everyone()
+            .map(|id| board.to_px(layout.at(id)).distance(corner))
+            .fold(f64::MAX, f64::min)
+    };
+    // The names of regions stand at the top.
+    if layout.regions().is_none() && room(0.0) > room(1_000.0) { Corner::Upper } else { Corner::Lower }
+}
+
+/// The wall, if it waits. In a lab and wherever the tools have no room, it does whenever no wall stands. Elsewhere it
+/// only invites a visitor once.
+pub(super) fn invitation(props: &StageProps, controller: &StageController, shown: &StageSnapshot) -> Html {
+    let (layout, board) = (&shown.scene.layout, &controller.board);
+    let has_palette = props.layout.shows(Part::Tools);
+    let corner = free_corner(layout, board).filter(|_| layout.diagram().is_none());
+    let is_new = shown.untouched && !controller.hand.invited && (shown.served || !props.playing);
+    let waits = |model: &Model| {
+        let invites = is_new && corner.is_some() && model.lesson().is_none();
+        // A lesson has walls of its own, until it asks for the reader's.
+        let is_wanted = model.task() != Task::Read && !model.predicts();
+        (invites || (!has_palette && is_wanted) || model.lab().is_some())
+            && model.offers_tools()
+            && model.sides().versus().is_none()
+            && model.locked(&Msg::Tool(Tool::Wall)).is_none()
+    };
+    let has_sides = layout.topology().everyone().count() > 1;
+    if !(has_sides
+        && props.tool == Tool::Hand
+        && controller.picture.walls.is_empty()
+        && props.app.read(waits))
+    {
+        return Html::default();
+    }
+    let corner = corner.filter(|_| !props.layout.rows.is_narrow && !board.is_low());
+    let is_low = corner.unwrap_or_else(|| emptier_corner(layout, board)) == Corner::Lower;
+    let (app, words) = (props.app.clone(), say!("Drag this wall onto the cluster"));
     html! {
-        <div class={classes!("invitation", is_low)} data-grip={GripName::Palette(WallDirection::Both).to_string()}>
-            <svg width="16" height="56" viewBox="0 0 16 56" aria-hidden="true">
+        <button
+            type="button"
+            class={classes!("invitation", is_low.then_some("is-low"), corner.is_none().then_some("is-short"))}
+            title={say!("Drag this wall onto the cluster, or press it")}
+            data-grip={GripName::Palette(WallDirection::Both).to_string()}
+            onclick={move |_| place_wall(&app)}
+        >
+            <svg viewBox="0 0 16 56" aria-hidden="true">
                 <path class="wall-hatch" d="M2 9 9 2M2 19 14 7M2 29 14 17M2 39 14 27M2 49 14 37M6 54 14 46" />
                 <path class="wall-frame" d="M1.5 1.5h13v53h-13Z" fill="none" />
             </svg>
-            <p>{ say!("Drag this wall onto the cluster") }</p>
-        </div>
+            <span>{ if corner.is_some() { words } else { say!("Wall") } }</span>
+        </button>
     }
+}
+
+/// Puts a wall where it has something to show.
+pub(super) fn place_wall(app: &AppHandle) {
+    let app = app.clone();
+    when_possible(move || CONTROLS.get().map(|controls| (controls.place_wall)(&app)));
 }
 
 #[cfg(test)]

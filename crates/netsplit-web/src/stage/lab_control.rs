@@ -11,26 +11,20 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::{Event, Html, TargetCast, classes, html};
 
 use crate::state::lab::Setting;
+use crate::state::layout::Layout;
 use crate::state::model::{CompareWith, Model};
 use crate::state::msg::{Msg, Panel};
 use crate::state::options::Controls;
 use crate::state::stage_contract::AppHandle;
 use crate::widgets::button::toggle;
 
-/// The most servers whose roles and values are legible at every size.
-const MOST_SERVERS: u16 = 7;
-
 /// The control; empty unless a lab is shown. Where the URL leaves out the settings or the tools, it only shows the values.
 pub(crate) fn lab_control(app: &AppHandle) -> Html {
     app.read(|model| {
         let Some(lab) = model.lab() else { return Html::default() };
         let is_real = labs::is_real(model.session().scenario());
-        // The author of an embed has chosen its system, and the very first screen has enough to take in.
-        let real = lab.real.filter(|_| !model.options().embed && !model.ui().greets()).map(|(name, _)| {
-            let switch =
-                toggle(&say!("as {name}", name), is_real, app.sends(Msg::Lab(Setting::Real(!is_real))));
-            html! { <span class="reach lab-real">{ switch }</span> }
-        });
+        let real = real_switch(app, model).filter(|_| has_room_for_switch(&model.layout()));
+        let real = real.map(|switch| html! { <span class="reach lab-real">{ switch }</span> });
         let (control, meaning) = match lab.control {
             LabControl::Design => design(app, model),
             LabControl::Replicas if is_real => levels(app, model),
@@ -38,15 +32,32 @@ pub(crate) fn lab_control(app: &AppHandle) -> Html {
             LabControl::Servers => servers(app, model),
         };
         let has_levels = is_real && lab.control == LabControl::Replicas;
-        let options = model.options();
-        let is_offered = options.shown_panels().has(Panel::Settings)
-            || options.panels.is_none() && options.controls == Controls::Full;
         html! {
-            <fieldset class={classes!("lab", has_levels.then_some("has-levels"))} aria-label={told(lab.name)} disabled={!is_offered}>
+            <fieldset class={classes!("lab", has_levels.then_some("has-levels"))} aria-label={told(lab.name)} disabled={!is_offered(model)}>
                 { real }{ control }<p>{ meaning }</p>
             </fieldset>
         }
     })
+}
+
+/// Whether the options let the reader use the control.
+pub(super) fn is_offered(model: &Model) -> bool {
+    let options = model.options();
+    options.shown_panels().has(Panel::Settings)
+        || options.panels.is_none() && options.controls == Controls::Full
+}
+
+/// Whether [`real_switch`] stands beside the control. Otherwise the header's menu has it.
+pub(crate) fn has_room_for_switch(layout: &Layout) -> bool {
+    !layout.rows.is_narrow && !layout.has_control_in_transport
+}
+
+/// The switch between a lab's paper and its real system.
+pub(crate) fn real_switch(app: &AppHandle, model: &Model) -> Option<Html> {
+    // The author of an embed has chosen its system, and the very first screen has enough to take in.
+    let (name, _) = model.lab()?.real.filter(|_| !model.options().embed && !model.ui().greets)?;
+    let is_real = labs::is_real(model.session().scenario());
+    Some(toggle(&say!("as {name}", name), is_real, app.sends(Msg::Lab(Setting::Real(!is_real)))))
 }
 
 fn design(app: &AppHandle, model: &Model) -> (Html, String) {
@@ -58,7 +69,9 @@ fn design(app: &AppHandle, model: &Model) -> (Html, String) {
         toggle(&design.to_ascii_uppercase(), design == current, app.sends(Msg::Lab(Setting::Design(design))))
     };
     let other = ParamValue::Name(if current == "cp" { "ap" } else { "cp" }.to_owned());
-    let both = (!model.session().run().walls().is_empty())
+    let layout = model.layout();
+    let has_room_for_two = !layout.rows.is_narrow || layout.height >= 640.0;
+    let both = (has_room_for_two && !model.session().run().walls().is_empty())
         .then(|| toggle(say!("Both"), false, app.sends(Msg::Compare(CompareWith::Param("design", other)))));
     let meaning = match current {
         "cp" => say!("answers only with a majority"),
@@ -78,7 +91,7 @@ fn replicas(app: &AppHandle, model: &Model) -> (Html, String) {
     });
     let control = html! {
         <>
-            { number(app, "N", n, 2..=MOST_SERVERS, move |n| Setting::Replicas([n, r, w])) }
+            { number(app, "N", n, 2..=Setting::MOST_SERVERS, move |n| Setting::Replicas([n, r, w])) }
             { number(app, "R", r, 1..=n, move |r| Setting::Replicas([n, r, w])) }
             { number(app, "W", w, 1..=n, move |w| Setting::Replicas([n, r, w])) }
         </>
@@ -98,7 +111,7 @@ fn levels(app: &AppHandle, model: &Model) -> (Html, String) {
     let all = || labs::LEVELS.map(Level::name).into();
     let control = html! {
         <>
-            { number(app, "N", n, 2..=MOST_SERVERS, move |n| Setting::Levels(n, [read, write])) }
+            { number(app, "N", n, 2..=Setting::MOST_SERVERS, move |n| Setting::Levels(n, [read, write])) }
             { list(app, "R", read, all(), move |read| Setting::Levels(n, [read, write])) }
             { list(app, "W", write, all(), move |write| Setting::Levels(n, [read, write])) }
         </>
@@ -123,7 +136,7 @@ fn overlap(always: bool, model: &Model) -> String {
 
 fn servers(app: &AppHandle, model: &Model) -> (Html, String) {
     let count = model.session().scenario().nodes;
-    let control = number(app, say!("Servers"), count, 2..=MOST_SERVERS, Setting::Servers);
+    let control = number(app, say!("Servers"), count, 2..=Setting::MOST_SERVERS, Setting::Servers);
     // Once the voters change, the stage states their majority.
     let all_vote = model.session().run().membership().is_none_or(|all| all.is_fixed);
     (control, if all_vote { say!("a majority is {count}", count = count / 2 + 1) } else { String::new() })

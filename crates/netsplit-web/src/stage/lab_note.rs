@@ -1,76 +1,97 @@
-//! What a lab says in place of the narration, with the next move.
+//! What a lab says once the reader has changed something, with the next move.
 
-use netsplit_scenarios::gallery::labs::Lab;
+use netsplit_scenarios::gallery::labs::{Lab, LabControl};
 use netsplit_sim::describe::ParamValue;
-use netsplit_sim::id::WallId;
 use netsplit_sim::intervention::Intervention;
 use netsplit_view::stage::groups::Partition;
 use netsplit_view::text::lab_note::{self, Miss};
+use netsplit_view::text::wall_effect::WallEffect;
 use netsplit_words::say;
-use yew::prelude::{Callback, Html, html};
 
+use super::lab_control::is_offered;
+use super::sentence::{Sentence, is_watched};
 use crate::state::model::Model;
 use crate::state::msg::Msg;
 use crate::state::options::Lock;
 use crate::state::session::Session;
 use crate::state::stage_contract::{AppHandle, Side};
-use crate::widgets::button::{ButtonStyle, button};
 
-/// `None` outside a lab, and while the narration says more.
-pub(crate) fn lab_note(app: &AppHandle, side: Side) -> Option<Html> {
-    app.read(|model| {
-        let session = model.sides().side(side);
-        Lab::of(session.scenario()).filter(|_| model.lesson().is_none() && !model.keeps_verdict())?;
-        let election = lab_note::awaited_election(session.run());
-        let (text, offer) = match Miss::of(session.run()).filter(|_| election.is_none()) {
-            Some(miss) => {
-                let wall = lab_note::better_wall(session.run(), session.layout());
-                let walls = session.run().walls().into_iter().map(|(id, _)| id).collect();
-                let may_move = model.closed(Lock::Faults).is_none() && model.sides().versus().is_none();
-                (miss.sentence(wall.is_some()), wall.filter(|_| may_move).map(|wall| offer(app, walls, wall)))
-            }
-            None => (
-                lab_note::healing(session.run())
-                    .or(election)
-                    .or_else(|| lab_note::rival_write(session.run()))
-                    .or_else(|| pause(model, session))
-                    .or_else(|| design(model, session))?,
-                None,
-            ),
-        };
-        Some(html! { <div class="lab-note"><p>{ text }</p>{ offer }</div> })
+/// `None` outside a lab, before its first fault, and while the narration says more.
+pub(crate) fn lab_sentence(model: &Model, side: Side) -> Option<Sentence> {
+    let session = model.sides().side(side);
+    let run = session.run();
+    let lab = Lab::of(session.scenario()).filter(|_| model.lesson().is_none() && !model.keeps_verdict())?;
+    let election = lab_note::awaited_election(run);
+    if let Some(miss) = Miss::of(run).filter(|_| election.is_none()) {
+        let has_better = lab_note::better_wall(run, session.layout()).is_some();
+        let may_move = model.closed(Lock::Faults).is_none() && model.sides().versus().is_none();
+        let kind = if has_better && may_move { Sentence::BetterWall } else { Sentence::Situation };
+        return Some(kind(miss.sentence(has_better)));
+    }
+    let note = lab_note::healing(run).or(election).or_else(|| lab_note::rival_write(run));
+    note.map(Sentence::Situation).or_else(|| countdown(model, session)).or_else(|| {
+        design(model, session).or_else(|| situation(model, session, lab)).map(Sentence::Situation)
     })
 }
 
-/// A button that replaces the walls with this one.
-fn offer(app: &AppHandle, walls: Vec<WallId>, Partition { cuts, sketch, .. }: Partition) -> Html {
-    let app = app.clone();
-    let replace = move |_| {
-        let Some((kept, others)) = walls.split_first() else { return };
-        others
-            .iter()
-            .for_each(|id| app.send(Msg::Intervene { what: Intervention::RemoveWall(*id), sketch: None }));
-        app.send(Msg::Intervene { what: Intervention::SetWall(*kept, cuts.clone()), sketch: sketch.clone() });
+fn situation(model: &Model, session: &Session, lab: Lab) -> Option<String> {
+    if !is_watched(model) {
+        return None;
+    }
+    let Some(effect) = WallEffect::of(session.run()) else {
+        let text = say!("The network is whole again. Try the wall somewhere else, or another setting.");
+        return (lab_note::is_healed(session.run()) && model.offers_tools()).then(|| text.to_owned());
     };
-    button(ButtonStyle::Framed, say!("Move the wall"), Callback::from(replace))
+    let next = match (lab.control, design_of(session)) {
+        _ if !effect.has_shown() || !is_offered(model) => "",
+        (LabControl::Design, Some("cp")) => say!("Now try AP."),
+        (LabControl::Design, _) => say!("Now remove the wall, or try CP."),
+        (LabControl::Replicas, _) => say!("Now try another R or W."),
+        (LabControl::Servers, _) => say!("Now remove the wall."),
+    };
+    Some([&effect.sentence(), " ", next].concat().trim_end().to_owned())
 }
 
-fn pause(model: &Model, session: &Session) -> Option<String> {
+fn countdown(model: &Model, session: &Session) -> Option<Sentence> {
     let left = session.run().workloads_resume_at().since(session.run().now());
     // Parts per million of real time are microseconds per second.
     let seconds = left.0.div_ceil(1_000 * u64::from(model.playback().pace().0).max(1));
     (seconds > 0 && model.playback().playing()).then(|| {
-        say!("Your turn: click a client to write or read. Automatic requests resume in {seconds} s.", seconds)
+        Sentence::Countdown(say!(
+            "Your turn: click a client to write or read. Automatic requests resume in {seconds} s.",
+            seconds
+        ))
     })
 }
 
 /// Beside the other design, each says what it does about a wall.
 fn design(model: &Model, session: &Session) -> Option<String> {
     model.sides().versus().filter(|_| !session.run().walls().is_empty())?;
-    let ParamValue::Name(design) = session.scenario().params.get("design")? else { return None };
-    match design.as_str() {
+    match design_of(session)? {
         "cp" => Some(say!("CP: a side without a majority refuses.").to_owned()),
         "ap" => Some(say!("AP: each side answers from its own copy.").to_owned()),
         _ => None,
     }
+}
+
+fn design_of(session: &Session) -> Option<&str> {
+    let ParamValue::Name(design) = session.scenario().params.get("design")? else { return None };
+    Some(design)
+}
+
+/// Replaces all walls with one that has something to show.
+pub(crate) fn place_wall(app: &AppHandle) {
+    let (walls, free, Partition { cuts, sketch, .. }) = app.read(|model| {
+        let session = model.session();
+        (
+            session.run().walls(),
+            model.sides().free_wall(),
+            lab_note::usual_wall(session.run(), session.layout()),
+        )
+    });
+    for (id, _) in walls.iter().skip(1) {
+        app.send(Msg::Intervene { what: Intervention::RemoveWall(*id), sketch: None });
+    }
+    let id = walls.first().map_or(free, |(id, _)| *id);
+    app.send(Msg::Intervene { what: Intervention::SetWall(id, cuts), sketch });
 }

@@ -2,11 +2,12 @@
 
 use netsplit_view::geometry::Point;
 use netsplit_view::panels::menu::{Item, Menu};
+use netsplit_words::say;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::{
     Callback, Html, KeyboardEvent, MouseEvent, NodeRef, PointerEvent, Properties, classes, component, html,
-    use_effect_with, use_mut_ref, use_node_ref,
+    use_effect_with, use_mut_ref, use_node_ref, use_state,
 };
 
 use super::place::{Anchor, Place};
@@ -17,6 +18,8 @@ use crate::state::model::MenuAction;
 pub struct MenuProps {
     /// Its items.
     pub menu: Menu<MenuAction>,
+    /// The few items that it shows at first, if it is too long for the screen.
+    pub usual: Option<Vec<Item<MenuAction>>>,
     /// Where it opens.
     pub at: Point,
     /// Called when an item is chosen.
@@ -28,10 +31,10 @@ pub struct MenuProps {
 /// A context menu.
 #[component]
 pub fn MenuView(props: &MenuProps) -> Html {
-    let list = use_node_ref();
+    let (list, wants_all) = (use_node_ref(), use_state(|| false));
     {
         let list = list.clone();
-        use_effect_with(props.menu.title.clone(), move |_| focus_item(&list, Move::First));
+        use_effect_with(*wants_all, move |_| focus_item(&list, Move::First));
     }
     let onkeydown = {
         let (list, close) = (list.clone(), props.on_close.clone());
@@ -44,15 +47,21 @@ pub fn MenuView(props: &MenuProps) -> Html {
         let pressed = pressed.clone();
         Callback::from(move |_: PointerEvent| *pressed.borrow_mut() = true)
     };
+    let is_meant = move |event: &MouseEvent| event.detail() == 0 || *pressed.borrow();
+    let usual = props.usual.as_ref().filter(|_| !*wants_all);
+    let show_all = {
+        let is_meant = is_meant.clone();
+        move |event: MouseEvent| wants_all.set(is_meant(&event))
+    };
     let choose = {
         let on_choose = props.on_choose.clone();
         Callback::from(move |(event, action): (MouseEvent, MenuAction)| {
-            if event.detail() == 0 || *pressed.borrow() {
+            if is_meant(&event) {
                 on_choose.emit(action);
             }
         })
     };
-    let groups = props.menu.groups.iter().enumerate();
+    let groups = usual.map_or(&props.menu.groups[..], std::slice::from_ref).iter().enumerate();
     html! {
         <Place at={props.at} anchor={Anchor::Beside} class={classes!("stage-menu")}>
             <p class="menu-title">{ &props.menu.title }</p>
@@ -65,6 +74,10 @@ pub fn MenuView(props: &MenuProps) -> Html {
                         { for group.iter().map(|item| menu_item(item, &choose)) }
                     </>
                 }) }
+                if usual.is_some() {
+                    <hr class="menu-rule" />
+                    <button type="button" class="menu-item" role="menuitem" tabindex="-1" onclick={show_all}>{ say!("More…") }</button>
+                }
             </div>
         </Place>
     }

@@ -2,7 +2,7 @@
 //!
 //! | concept | module |
 //! |---|---|
-//! | the component, and what it shows | [`root`], [`look`], [`words`] |
+//! | the component, and what it shows | [`root`], [`look`], [`words`], [`sentence`], [`legend`] |
 //! | drawing nodes, clients, links, walls and messages | [`draw`] |
 //! | from pointer and keys to messages | [`input`] |
 //! | tools, menus and forms | [`palette`], [`tool_bar`], [`invitation`], [`menu_view`], [`forms`] |
@@ -17,6 +17,7 @@ pub mod input;
 pub mod invitation;
 pub(crate) mod lab_control;
 pub(crate) mod lab_note;
+pub mod legend;
 pub mod look;
 pub(crate) mod map_editor;
 pub mod menu_view;
@@ -25,6 +26,7 @@ pub mod palette;
 pub mod place;
 mod region_label;
 pub mod root;
+pub mod sentence;
 pub mod shown;
 pub mod tool_bar;
 pub mod verdicts;

@@ -20,6 +20,7 @@ use super::look::GesturePreview;
 use super::menu_view::MenuView;
 use super::wall_label::{self, LabelAction, LabelProps, wall_label};
 use crate::state::by_hand;
+use crate::state::model::{Model, usual_items};
 use crate::state::msg::Selection;
 use crate::state::options::Lock;
 use netsplit_view::stage::node_labels::NodeLabels;
@@ -46,21 +47,32 @@ fn label(controller: &StageController, picture: &WallPicture, place: &mut WordsP
     let sketch = controller.scene.sketches.get(&picture.id);
     let flips = sketch.is_some_and(|sketch| sketch.one_way);
     let is_evident = !flips && !picture.stale && !picture.path.is_empty();
-    let text = if is_evident || controller.board.is_low() {
+    let layout = controller.app.read(Model::layout);
+    let is_coarse = layout.is_coarse;
+    let text = if is_evident || controller.board.is_low() || (is_coarse && layout.rows.is_narrow) {
         String::new()
     } else if picture.stale {
         say!("cut: {wall}", wall = picture.name)
     } else {
         picture.label.clone()
     };
-    let (width, height) = (wall_label::width(&text, flips), 30.0);
+    let (width, height) = wall_label::size(&text, flips, is_coarse);
     let at = place.label(&picture.label_anchors(&controller.board), width, height);
     let on_action = {
         let controller = controller.clone();
         Callback::from(move |(wall, action)| do_label(&controller, wall, action, at))
     };
     let locked = controller.app.read(|model| model.closed(Lock::Faults));
-    wall_label(&LabelProps { id: picture.id, text, name: picture.name.clone(), flips, locked, at, on_action })
+    wall_label(&LabelProps {
+        id: picture.id,
+        text,
+        name: picture.name.clone(),
+        flips,
+        is_coarse,
+        locked,
+        at,
+        on_action,
+    })
 }
 
 fn do_label(controller: &StageController, id: WallId, action: LabelAction, at: Point) {
@@ -123,5 +135,8 @@ fn opened_menu(
         let controller = controller.clone();
         Callback::from(move |action| controller.act(action, at))
     };
-    html! { <MenuView {menu} {at} {on_choose} {on_close} /> }
+    let layout = controller.app.read(Model::layout);
+    let is_short = matches!(selection, Selection::Node(_)) && (layout.is_coarse || layout.rows.is_narrow);
+    let usual = usual_items(&menu).filter(|_| is_short);
+    html! { <MenuView key={menu.title.clone()} menu={menu.clone()} {usual} {at} {on_choose} {on_close} /> }
 }

@@ -1,13 +1,13 @@
 //! The palette: tools that are selected by a click, and walls that can be dragged out of it.
 
 use netsplit_words::{say, told, word};
-use yew::prelude::{Callback, Html, classes, component, html, use_state};
+use yew::prelude::{Html, classes, component, html, use_state};
 
 use super::icon::{Icon, glyph};
 use super::input::gesture::WallDirection;
 use super::input::grip_name::GripName;
 use crate::state::msg::{Dialog, Msg, Tool};
-use crate::state::stage_contract::StageProps;
+use crate::state::stage_contract::{AppHandle, StageProps};
 
 /// A tool as the palette shows it.
 struct Entry {
@@ -84,31 +84,43 @@ pub fn Palette(props: &StageProps) -> Html {
     let wants_others = use_state(|| false);
     let is_open = *wants_others;
     let others = OTHERS.iter().filter(|entry| is_open || entry.tool == props.tool);
-    let open_groups = props.app.sends(Msg::OpenDialog(Dialog::Partition(None)));
     html! {
         <div class="palette" role="toolbar" aria-label={say!("Tools")}>
-            { for MAIN.iter().map(|entry| tool(entry, props)) }
+            { for MAIN.iter().map(|entry| tool(entry, &props.app, props.tool)) }
             <button type="button" class="tool" aria-expanded={is_open.to_string()} onclick={move |_| wants_others.set(!is_open)}>
                 { glyph(Icon::More, 22) }
                 <span>{ if is_open { say!("fewer") } else { say!("more") } }</span>
             </button>
-            { for others.map(|entry| tool(entry, props)) }
-            if is_open {
-                <button type="button" class="tool" onclick={open_groups} title={say!("Partition: put nodes into groups")}>
-                    { glyph(Icon::Groups, 22) }
-                    <span>{ say!("groups") }</span>
-                </button>
-            }
+            { for others.map(|entry| tool(entry, &props.app, props.tool)) }
+            if is_open { { groups(&props.app) } }
         </div>
     }
 }
 
-fn tool(entry: &Entry, props: &StageProps) -> Html {
-    let armed = props.tool == entry.tool;
-    let next = if armed { Tool::Hand } else { entry.tool };
-    let app = props.app.clone();
-    let onclick = Callback::from(move |_| app.send(Msg::Tool(next)));
-    let locked = props.app.read(|model| model.locked(&Msg::Tool(entry.tool)));
+/// All tools at once, for the tray.
+pub(crate) fn all_tools(app: &AppHandle, chosen: Tool) -> Html {
+    html! {
+        <div class="palette" role="toolbar" aria-label={say!("Tools")}>
+            { for MAIN.iter().chain(&OTHERS).map(|entry| tool(entry, app, chosen)) }
+            { groups(app) }
+        </div>
+    }
+}
+
+fn groups(app: &AppHandle) -> Html {
+    let onclick = app.sends(Msg::OpenDialog(Dialog::Partition(None)));
+    html! {
+        <button type="button" class="tool" {onclick} title={say!("Partition: put nodes into groups")}>
+            { glyph(Icon::Groups, 22) }
+            <span>{ say!("groups") }</span>
+        </button>
+    }
+}
+
+fn tool(entry: &Entry, app: &AppHandle, chosen: Tool) -> Html {
+    let armed = chosen == entry.tool;
+    let onclick = app.sends(Msg::Tool(if armed { Tool::Hand } else { entry.tool }));
+    let locked = app.read(|model| model.locked(&Msg::Tool(entry.tool)));
     let disabled = locked.is_some().then_some("true");
     html! {
         <button type="button" class={classes!("tool", entry.drag.map(|_| "is-grabbable"))}

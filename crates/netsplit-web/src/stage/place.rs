@@ -8,6 +8,7 @@ use yew::prelude::{
 };
 
 use crate::browser::size::use_size;
+use crate::browser::window;
 
 /// How the floating element is positioned relative to the pixel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,11 +59,11 @@ fn put(element: &NodeRef, at: Point, anchor: Anchor) {
     let Some(element) = element.cast::<HtmlElement>() else { return };
     let (width, height) = (f64::from(element.offset_width()), f64::from(element.offset_height()));
     let Some(stage) = element.offset_parent() else { return };
-    // A menu or a form may be higher than the stage, so only the window bounds it.
-    let page = crate::browser::document().and_then(|document| document.document_element());
+    // A menu or a form may be higher than the stage, so only the page bounds it.
+    let page = stage.closest(".app").ok().flatten();
     let bounds = page.filter(|_| anchor == Anchor::Beside).unwrap_or_else(|| stage.clone());
     let (inner, outer) = (stage.get_bounding_client_rect(), bounds.get_bounding_client_rect());
-    let origin = Point::new(inner.left() - outer.left(), inner.top() - outer.top());
+    let origin = Point::new(inner.left() - outer.left(), inner.top() - outer.top()) * (1.0 / window::scale());
     let (at, room) = (at + origin, (f64::from(bounds.client_width()), f64::from(bounds.client_height())));
     let corner = match anchor {
         Anchor::Corner => at,

@@ -29,8 +29,8 @@ use super::{dom, invitation, overlay, region_label};
 use crate::browser::loading::{need, when_possible};
 use crate::browser::size::use_size;
 use crate::parts::{CHECKERS, CONTROLS};
+use crate::state::layout::Part;
 use crate::state::msg::{Msg, Tool};
-use crate::state::options::Lock;
 use crate::state::stage_contract::{Redraw, StageProps};
 use netsplit_view::stage::board::Board;
 
@@ -43,7 +43,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let size = use_size(&root).filter(|_| has_code);
     let (width, height) = size.unwrap_or((1_044.0, 582.0));
     let is_pane = props.app.read(|model| model.sides().versus().is_some());
-    let board = if is_pane { Board::of_pane(width, height) } else { Board::new(width, height) };
+    let board = if is_pane { Board::of_pane(width, height) } else { props.layout.rows.board(width, height) };
     use_row_heights(&root, board);
     let hand = use_reducer_eq(Hand::default);
     let motion = if props.still { Motion::Slots } else { Motion::Glide };
@@ -52,9 +52,9 @@ pub fn Stage(props: &StageProps) -> Html {
         _ => None,
     };
     let (app, side) = (props.app.clone(), props.side);
-    let seen = (props.revision, props.selection, size, moving, motion, props.playing);
+    let seen = (props.revision, props.selection, size, moving, motion, props.playing, props.layout);
     let memory = use_mut_ref(Memory::default);
-    let shown = use_memo(seen, |(_, _, _, moving, motion, playing)| {
+    let shown = use_memo(seen, |(_, _, _, moving, motion, playing, _)| {
         let focusable = (!playing).then_some(*motion);
         app.read(|model| {
             let shown =
@@ -68,6 +68,7 @@ pub fn Stage(props: &StageProps) -> Html {
         app,
         side,
         tool: props.tool,
+        is_framed: props.layout.is_framed,
         board,
         scene: shown.scene.clone(),
         picture: shown.content.picture.clone(),
@@ -150,7 +151,8 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
     // A crowd of servers is drawn like the members of a card.
     let is_small =
         shown.scene.layout.diagram().is_some() || shown.scene.layout.sizes(shown.scene.size).is_tight();
-    let note = CONTROLS.get().ok().and_then(|controls| (controls.lab_note)(&props.app, props.side));
+    let layout = &props.layout;
+    let has_control = layout.shows(Part::Task) && !layout.has_control_in_transport;
     let verdicts = shown
         .summary
         .as_ref()
@@ -158,7 +160,7 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
     html! {
         <div ref={controller.root.clone()} class={classes!("stage", shown.dim.blind.then_some("is-blind"))} data-tool={tool_name(props.tool)} onkeydown={on_key(controller)}
             onfocusin={on_focus(controller)} oncontextmenu={on_menu(controller)}>
-            { head(note, shown.headline.as_ref(), shown.papers, verdicts) }
+            if layout.shows(Part::Verdicts) { { head(props, &shown.sentence, shown.papers, verdicts) } }
             <svg class={classes!("stage-svg", is_small.then_some("has-graph"))} role="group" aria-label={label}>
                 <rect class="stage-ground" width="100%" height="100%" />
                 { if is_measured { layers.draw() } else { Html::default() } }
@@ -167,31 +169,15 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
             { region_label::labels(controller) }
             { overlay::labels(controller, &shown.content.labels, look) }
             <div class="stage-foot">
-                { CONTROLS.get().map(|controls| (controls.lab)(&props.app)).unwrap_or_default() }
-                { legend(&shown.legend, shown.has_cells(), shown.has_arcs(), shown.content.values.has_siblings) }
+                if has_control { { CONTROLS.get().map(|controls| (controls.lab)(&props.app)).unwrap_or_default() } }
+                if layout.shows(Part::Tools) { { legend(&shown.legend) } }
             </div>
-            { invitation(props, controller, shown) }
+            { invitation::invitation(props, controller, shown) }
             { tool_bar(props, controller) }
             { super::map_editor::overlay(props, &controller.scene, controller.board) }
             { controller.hand.open.and_then(|_| Some((need(&CONTROLS)?.menu)(controller))).unwrap_or_default() }
         </div>
     }
-}
-
-fn invitation(props: &StageProps, controller: &StageController, shown: &StageSnapshot) -> Html {
-    let wanted = shown.untouched
-        && shown.scene.layout.diagram().is_none()
-        && !controller.hand.invited
-        && !props.embedded
-        && props.tool == Tool::Hand
-        && (shown.served || !props.playing)
-        && props.app.read(|model| {
-            model.sides().versus().is_none()
-                && model.lesson().is_none()
-                && model.closed(Lock::Faults).is_none()
-        });
-    let corner = invitation::free_corner(&shown.scene.layout, &controller.board).filter(|_| wanted);
-    corner.map(invitation::invitation).unwrap_or_default()
 }
 
 fn tool_bar(props: &StageProps, controller: &StageController) -> Html {

@@ -2,6 +2,8 @@
 
 use netsplit_sim::id::WallId;
 use netsplit_view::geometry::Point;
+use netsplit_view::svg::path_data::text_width;
+use netsplit_view::tokens;
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, classes, html};
 
@@ -31,6 +33,8 @@ pub struct LabelProps {
     pub name: String,
     /// Whether the wall can be flipped.
     pub flips: bool,
+    /// Whether its buttons are for a finger. They are then so large that it leaves the menu to the wall itself.
+    pub is_coarse: bool,
     /// The reason why the wall is locked, if it is.
     pub locked: Option<&'static str>,
     /// The label's position, in pixels.
@@ -62,15 +66,20 @@ pub fn wall_label(props: &LabelProps) -> Html {
             if props.flips {
                 { button(say!("Flip the wall {wall}", wall), Icon::Flip, LabelAction::Flip, "") }
             }
-            { button(say!("Change the wall {wall}", wall), Icon::More, LabelAction::More, "") }
+            if !props.is_coarse || !props.text.is_empty() {
+                { button(say!("Change the wall {wall}", wall), Icon::More, LabelAction::More, "") }
+            }
             { button(say!("Take away the wall {wall}", wall), Icon::Remove, LabelAction::Remove, "wall-remove") }
         </Place>
     }
 }
 
-/// Returns the approximate width of a label, in pixels.
-pub fn width(text: &str, flips: bool) -> f64 {
-    let words =
-        if text.is_empty() { 0.0 } else { netsplit_view::svg::path_data::text_width(text, 13.0) + 18.0 };
-    words + if flips { 82.0 } else { 56.0 }
+/// Returns the approximate width and height of a label, in pixels.
+pub fn size(text: &str, flips: bool, is_coarse: bool) -> (f64, f64) {
+    const FONT: f64 = tokens::pixels("--t-s");
+    const BUTTONS: [f64; 2] = [tokens::pixels("--target") + 2.0, tokens::pixels("--finger")];
+    let words = if text.is_empty() { 0.0 } else { text_width(text, FONT) + 18.0 };
+    let button = BUTTONS[usize::from(is_coarse)];
+    let buttons = 1 + u8::from(flips) + u8::from(!is_coarse || !text.is_empty());
+    (words + button * f64::from(buttons) + 4.0, button + 4.0)
 }

@@ -1,34 +1,41 @@
-//! Text around the edge of the stage: the headline, the verdicts and the legend.
+//! Text around the edge of the stage: the sentence, the verdicts and the legend.
 
 use netsplit_sim::describe::Paper;
 use netsplit_view::stage::{LegendItem, LegendKind};
 use netsplit_view::text::sentence::Headline;
 use netsplit_words::say;
-use yew::prelude::{Html, classes, html};
+use yew::prelude::{Callback, Html, classes, html};
 
+use super::invitation;
+use super::legend::Legend;
+use super::sentence::Sentence;
+use crate::state::stage_contract::StageProps;
+use crate::widgets::button::{ButtonStyle, button};
 use crate::widgets::citation::citation;
 use crate::widgets::tone;
 
-/// Renders a lab's note or else the headline, and beside it the items of the verdicts.
-pub fn head(
-    note: Option<Html>,
-    headline: Option<&Headline>,
-    papers: &[Paper],
-    verdicts: Option<Html>,
-) -> Html {
+/// Renders the sentence, if the layout has a row for it, and the items of the verdicts.
+pub fn head(props: &StageProps, sentence: &Sentence, papers: &[Paper], verdicts: Option<Html>) -> Html {
+    let app = props.app.clone();
+    let move_wall = Callback::from(move |_| invitation::place_wall(&app));
+    let has_row = props.layout.rows.sentence > 0.0;
+    // The reference is a link, and too small for a finger.
+    let has_aside = props.layout.rows.is_wide && !props.layout.is_coarse;
+    let is_note = !matches!(sentence, Sentence::Event(_) | Sentence::Summary(_));
     html! {
         <div class="stage-head">
-            <div class="stage-say">
-                if let Some(note) = note {
-                    { note }
-                } else if let Some(headline) = headline {
-                    <p>{ &headline.text }</p>
-                    // A reference to a paper's section is the same in every language.
-                    <small translate="no">{ aside(headline, papers) }</small>
-                } else {
-                    <p>{ say!("No notable event yet.") }</p>
-                }
-            </div>
+            if has_row {
+                <div class={classes!("stage-say", is_note.then_some("is-note"))}>
+                    <div>
+                        <p>{ sentence.text() }</p>
+                        if let (Sentence::Event(headline), true) = (sentence, has_aside) {
+                            // A reference to a paper's section is the same in every language.
+                            <small translate="no">{ aside(headline, papers) }</small>
+                        }
+                    </div>
+                    if let Sentence::BetterWall(_) = sentence { { button(ButtonStyle::Framed, say!("Move the wall"), move_wall) } }
+                </div>
+            }
             if let Some(verdicts) = verdicts {
                 <ul class="stage-verdicts" aria-label={say!("Verdicts")}>{ verdicts }</ul>
             }
@@ -47,19 +54,19 @@ fn aside(headline: &Headline, papers: &[Paper]) -> Html {
 }
 
 /// Renders the legend: roles and message kinds, plus cells, timers and siblings if there are any to explain.
-pub fn legend(items: &[LegendItem], cells: bool, arcs: bool, siblings: bool) -> Html {
+pub fn legend(legend: &Legend) -> Html {
     html! {
         <ul class="stage-key" aria-label={say!("Legend")}>
-            if siblings {
+            if legend.has_siblings {
                 <li>{ say!("A | B: concurrent values") }</li>
             }
-            { for items.iter().map(entry) }
-            if cells {
-                <li class="is-minor"><i class="cell"></i>{ say!("final") }</li>
-                <li class="is-minor"><i class="cell is-open"></i>{ say!("not yet") }</li>
+            { for legend.items.iter().map(entry) }
+            if legend.has_cells {
+                <li><i class="cell"></i>{ say!("final") }</li>
+                <li><i class="cell is-open"></i>{ say!("not yet") }</li>
             }
-            if arcs {
-                <li class="is-minor">{ say!("arc: time left") }</li>
+            if legend.has_arcs {
+                <li>{ say!("arc: time left") }</li>
             }
         </ul>
     }

@@ -7,6 +7,7 @@ pub mod drafts;
 pub mod grading;
 pub mod judging;
 pub mod lab;
+pub mod layout;
 pub mod model;
 pub mod msg;
 pub mod offline;

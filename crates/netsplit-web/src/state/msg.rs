@@ -17,6 +17,7 @@ use netsplit_view::stage::layout::StageSize;
 use netsplit_view::text::sentence::Filter;
 use netsplit_view::timeline::Window;
 
+use super::layout::Viewport;
 use super::model::teaching::change::LessonChange;
 use super::model::ui::diagram::DiagramChange;
 use super::model::ui::history_view::HistoryViewChange;
@@ -154,10 +155,16 @@ pub enum Msg {
     Choose(Choices),
     /// Shows a panel, or closes it if it is already shown.
     Panel(Panel),
-    /// There is space for a panel below the stage: opens the first one that the URL names.
+    /// Opens the first panel that the URL names, if there is room for it.
     ShowChosen,
-    /// The window has room for this arrangement of the panels.
-    Frame(Frame),
+    /// The window's size or its pointer has changed.
+    Viewport(Viewport),
+    /// Starts or ends a presentation.
+    Present(bool),
+    /// A presenter's remote: goes to a lesson's next beat, or to a run's next election or fault.
+    PageForward,
+    /// The same, backwards.
+    PageBack,
     /// Changes the decisive setting of a lab.
     Lab(super::lab::Setting),
     /// Whether motion is reduced.
@@ -332,6 +339,8 @@ pub enum Popover {
     More,
     /// Under the speed.
     Pace,
+    /// The parts that the layout has no room for.
+    Tray,
 }
 
 /// View options for the contents of the drawer and the sheet.

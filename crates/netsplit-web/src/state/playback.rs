@@ -4,6 +4,7 @@
 //! for the slices. The run is the same at any call rate.
 
 use netsplit_scenarios::document::Speed;
+use netsplit_sim::describe::Mark;
 use netsplit_sim::event::Fate;
 use netsplit_sim::id::Step;
 use netsplit_sim::run::{Progress, Run, Stopped};
@@ -23,6 +24,8 @@ pub enum Drive {
     Go(Place),
     /// To the first mark after this step, as fast as possible.
     NextMark(Step),
+    /// To the first election or fault after this step. If there is none, back to this step.
+    NextTurn(Step),
 }
 
 /// How the cursor moves.
@@ -40,6 +43,7 @@ pub struct Playback {
     stop: Option<SimTime>,
     /// The speed up to `stop`, if the user is waiting for it and the chosen speed would take too long.
     hurry: Speed,
+    played_ms: f64,
     since_step: f64,
     late_frames: u32,
 }
@@ -82,6 +86,7 @@ impl Playback {
             still,
             stop: None,
             hurry: Speed(0),
+            played_ms: 0.0,
             since_step: 0.0,
             late_frames: 0,
         }
@@ -90,6 +95,11 @@ impl Playback {
     /// Returns whether the run is playing.
     pub fn playing(&self) -> bool {
         self.drive == Drive::Play
+    }
+
+    /// The real time for which this run has played, in milliseconds.
+    pub fn played_ms(&self) -> f64 {
+        self.played_ms
     }
 
     /// Returns whether the run is playing or seeking.
@@ -140,12 +150,20 @@ impl Playback {
         elapsed: f64,
         clock: &dyn Fn() -> f64,
     ) -> Result<Ticked, Stopped> {
+        if self.playing() {
+            self.played_ms += elapsed.min(LONGEST_FRAME_MS);
+        }
         let moved = match self.drive {
             Drive::Rest => return Ok(Ticked::Arrived),
             Drive::Play if self.still => self.tick_still(session, elapsed),
             Drive::Play => self.tick_play(session, elapsed.min(LONGEST_FRAME_MS), clock),
             Drive::Go(place) => tick_go(session, place, clock),
-            Drive::NextMark(from) => tick_mark(session, from, clock),
+            Drive::NextMark(from) => tick_mark(session, from, |_| true, clock),
+            Drive::NextTurn(from) => match tick_mark(session, from, is_turn, clock) {
+                // A presenter who presses once too often must not lose the picture.
+                Ok(Ticked::Ended) => session.seek(Place::After(from)).map(|_| Ticked::Ended),
+                ticked => ticked,
+            },
         };
         if !matches!(moved, Ok(Ticked::Going)) {
             self.go(Drive::Rest);
@@ -227,13 +245,27 @@ fn tick_go(session: &mut Session, place: Place, clock: &dyn Fn() -> f64) -> Resu
     Ok(if progress == Progress::Underway { Ticked::Going } else { Ticked::Arrived })
 }
 
-fn tick_mark(session: &mut Session, from: Step, clock: &dyn Fn() -> f64) -> Result<Ticked, Stopped> {
+/// Whether a presenter's remote stops at this mark.
+pub(super) fn is_turn(mark: Mark) -> bool {
+    matches!(mark, Mark::Election | Mark::Fault)
+}
+
+fn tick_mark(
+    session: &mut Session,
+    from: Step,
+    is_wanted: fn(Mark) -> bool,
+    clock: &dyn Fn() -> f64,
+) -> Result<Ticked, Stopped> {
     let deadline = clock() + SLICE_MS;
+    let mut seen = from;
     loop {
-        if let Some(step) = session.run().mark_after(from).map(|marked| marked.moment.step) {
+        let marks = session.run().known_marks();
+        let mut unseen = marks[marks.partition_point(|it| it.moment.step <= seen)..].iter();
+        if let Some(step) = unseen.find(|it| is_wanted(it.mark)).map(|it| it.moment.step) {
             session.seek(Place::After(step))?;
             return Ok(Ticked::Arrived);
         }
+        seen = marks.last().map_or(seen, |last| seen.max(last.moment.step));
         let next = session.run().next_at();
         let Some(next) = next.filter(|next| *next <= session.run().until()) else {
             return Ok(Ticked::Ended);

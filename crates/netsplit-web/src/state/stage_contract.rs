@@ -8,6 +8,7 @@ use std::rc::Rc;
 use netsplit_parts::Missing;
 use yew::prelude::{Callback, Properties};
 
+use super::layout::Layout;
 use super::model::Model;
 use super::msg::{Msg, Selection, Tool};
 use crate::parts::CONTROLS;
@@ -175,6 +176,6 @@ pub struct StageProps {
     pub playing: bool,
     /// Whether motion is reduced: no tweening, messages sit in slots.
     pub still: bool,
-    /// Whether the page is embedded: stage and transport only.
-    pub embedded: bool,
+    /// What the page shows, and where.
+    pub layout: Layout,
 }

@@ -9,7 +9,7 @@ use crate::state::model::Model;
 /// Writes the time at the cursor, and positions the cursor and the played section.
 pub fn paint(document: &Document, model: &Model) {
     let now = model.session().run().now();
-    set_text(document, ".transport .time", &now.to_string());
+    set_text(document, ".time[role=timer]", &now.to_string());
     // Rounded to imperceptible steps, so that the timeline is not repainted on every frame.
     let x = percent((2.0 * model.scale().x(now).clamp(0.0, 1_000.0)).round() / 2.0);
     set(document, ".track .cursor", "x", &x);

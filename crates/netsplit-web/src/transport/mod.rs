@@ -20,13 +20,16 @@ use yew::prelude::{Html, Properties, component, html, use_mut_ref};
 
 use crate::browser::loading::need;
 use crate::parts::CONTROLS;
-use crate::state::msg::Msg;
+use crate::state::layout::{Layout, Part};
+use crate::state::model::Model;
+use crate::state::msg::{Msg, Popover};
+use crate::state::options::Controls;
 use crate::state::stage_contract::AppHandle;
 use crate::widgets::button::icon_key;
 use crate::widgets::icon::Icon;
 
-/// The flag that is being dragged along the timeline.
-pub(crate) type Drag = Rc<RefCell<Option<flags::Dragged>>>;
+/// What the pointer is doing on the timeline.
+pub(crate) type Drag = Rc<RefCell<scrub::Press>>;
 
 /// Properties of the transport.
 #[derive(Clone, PartialEq, Properties)]
@@ -53,57 +56,111 @@ pub struct TransportProps {
     pub line: Option<usize>,
     /// Whether only the basic controls are shown.
     pub basic: bool,
+    /// What the page shows, and where.
+    pub layout: Layout,
+}
+
+impl TransportProps {
+    /// The properties for this revision of the model.
+    pub fn of(app: &AppHandle, model: &Model, layout: Layout, revision: u64) -> Self {
+        let (ui, playback) = (model.ui(), model.playback());
+        Self {
+            app: app.clone(),
+            revision,
+            playing: playback.playing() || model.progress_to_end().is_some(),
+            speed: playback.pace(),
+            skip_quiet: playback.skip_quiet,
+            late: playback.late(),
+            pace_open: ui.popover == Some(Popover::Pace),
+            window: model.scale(),
+            zoomed: ui.zoom.is_some(),
+            line: ui.line,
+            basic: model.options().controls == Controls::Basic,
+            layout,
+        }
+    }
 }
 
 /// The transport. It is a component so that marks and bands are not redrawn on every frame.
 #[component]
 pub fn Transport(props: &TransportProps) -> Html {
-    let dragged = use_mut_ref(|| None);
-    let does = |icon, name, keys, msg| icon_key(icon, name, keys, props.app.sends(msg));
-    if props.basic {
-        return basic(props);
-    }
+    let dragged = use_mut_ref(Default::default);
+    let (layout, is_full) = (&props.layout, !props.basic);
+    let has_details = layout.shows(Part::Details);
     html! {
         <section class="transport" aria-labelledby="transport-title">
             <h2 id="transport-title" class="unseen">{ say!("Transport") }</h2>
-            <div class="steps">
-                { does(Icon::StepBack, say!("One event back"), Some("Alt+J"), Msg::StepBack) }
-                { play(props) }
-                { does(Icon::StepForward, say!("One event forward"), Some("Alt+L"), Msg::StepForward) }
-            </div>
-            { pace::pace(props) }
-            if props.late {
+            // Stepping is what the basic controls are chosen for.
+            { steps(props, has_details || props.basic, play(props)) }
+            if has_details && is_full { { pace::pace(props) } }
+            if props.late && has_details && is_full {
                 <span class="pill badge-warn late" title={say!("Virtual time is falling behind: this machine cannot simulate so many events at this speed.")}>
                     { say!("cannot keep up") }
                 </span>
             }
-            <span class="time mono" role="timer" aria-live="off" aria-label={say!("Virtual time")} />
-            { need(&CONTROLS).map_or_else(empty_timeline, |controls| (controls.timeline)(props, dragged)) }
-            { does(Icon::Reset, say!("Reset the run to how it was opened"), Some("Alt+R"), Msg::Reset) }
+            if has_details { { clock() } }
+            if layout.has_control_in_transport {
+                { CONTROLS.get().map(|controls| (controls.lab)(&props.app)).unwrap_or_default() }
+            }
+            if is_full && layout.shows(Part::Timeline) { { timeline(props, dragged) } }
+            { reset(props) }
         </section>
     }
 }
 
-/// A placeholder for the timeline until it has loaded.
-fn empty_timeline() -> Html {
-    html! { <div class="timeline"><div class="track" /></div> }
+/// What the layout has left out of the transport, for the tray.
+#[component]
+pub(crate) fn LeftOut(props: &TransportProps) -> Html {
+    let dragged = use_mut_ref(Default::default);
+    let (has_row, is_full) = (props.layout.shows(Part::Playback), !props.basic);
+    let branches = |model: &Model| branches::branches(&props.app, model.session(), props.window);
+    html! {
+        <>
+            if is_full && props.layout.shows(Part::Timeline) {
+                { props.app.read(branches) }
+            } else if is_full {
+                { timeline(props, dragged) }
+            }
+            <div class="tray-row">
+                if is_full || !has_row { { steps(props, true, html! { if !has_row { { play(props) } } }) } }
+                if !has_row { { reset(props) } }
+                { clock() }
+                if is_full { { pace::inline(props) } }
+            </div>
+            if is_full { { pace::more(props) } }
+        </>
+    }
 }
 
-/// Renders the basic controls: play, step in either direction, the time and reset.
-fn basic(props: &TransportProps) -> Html {
+/// Until the timeline has loaded, a placeholder holds its place.
+fn timeline(props: &TransportProps, dragged: Drag) -> Html {
+    let empty = || html! { <div class="timeline"><div class="track" /></div> };
+    need(&CONTROLS).map_or_else(empty, |controls| (controls.timeline)(props, dragged))
+}
+
+fn steps(props: &TransportProps, has_steps: bool, between: Html) -> Html {
     let does = |icon, name, keys, msg| icon_key(icon, name, Some(keys), props.app.sends(msg));
     html! {
-        <section class="transport basic" aria-labelledby="transport-title">
-            <h2 id="transport-title" class="unseen">{ say!("Transport") }</h2>
-            <div class="steps">
-                { does(Icon::StepBack, say!("One event back"), "Alt+J", Msg::StepBack) }
-                { play(props) }
-                { does(Icon::StepForward, say!("One event forward"), "Alt+L", Msg::StepForward) }
-            </div>
-            <span class="time mono" role="timer" aria-live="off" aria-label={say!("Virtual time")} />
-            { does(Icon::Reset, say!("Reset the run to how it was opened"), "Alt+R", Msg::Reset) }
-        </section>
+        <div class="steps">
+            if has_steps { { does(Icon::StepBack, say!("One event back"), "Alt+J", Msg::StepBack) } }
+            { between }
+            if has_steps { { does(Icon::StepForward, say!("One event forward"), "Alt+L", Msg::StepForward) } }
+        </div>
     }
+}
+
+/// [`paint`] fills it in.
+fn clock() -> Html {
+    html! { <span class="time mono" role="timer" aria-live="off" aria-label={say!("Virtual time")} /> }
+}
+
+fn reset(props: &TransportProps) -> Html {
+    icon_key(
+        Icon::Reset,
+        say!("Reset the run to how it was opened"),
+        Some("Alt+R"),
+        props.app.sends(Msg::Reset),
+    )
 }
 
 fn play(props: &TransportProps) -> Html {

@@ -58,6 +58,16 @@ pub(super) fn pace(props: &TransportProps) -> Html {
     }
 }
 
+/// The speed, for the tray, which cannot open a second popover.
+pub(super) fn inline(props: &TransportProps) -> Html {
+    html! { <div class="pace-scale">{ slider(props) }<span class="mono">{ shown(props.speed) }</span></div> }
+}
+
+/// The rest of the menu, for the tray.
+pub(super) fn more(props: &TransportProps) -> Html {
+    html! { <div class="tray-row is-minor">{ navigation(props) }{ skip(props) }</div> }
+}
+
 /// These are often pressed several times, so the menu stays open. As icons they hide little of the stage.
 fn navigation(props: &TransportProps) -> Html {
     let item = |icon, name, msg| icon_button(icon, name, props.app.sends(msg));

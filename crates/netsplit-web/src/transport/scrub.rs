@@ -1,6 +1,5 @@
 //! Pointer and keyboard input on the timeline.
 
-use std::cell::RefCell;
 use std::rc::Rc;
 
 use netsplit_sim::time::SimTime;
@@ -9,6 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, UiEvent};
 use yew::prelude::{Callback, KeyboardEvent, PointerEvent};
 
+use super::Drag;
 use super::flags::Dragged;
 use crate::state::msg::Msg;
 use crate::state::stage_contract::AppHandle;
@@ -16,13 +16,24 @@ use crate::state::stage_contract::AppHandle;
 /// A click within this many pixels of a mark snaps to the mark.
 const NEAR: f64 = 7.0;
 
+/// A finger that has moved this many pixels along the track is not scrolling.
+const SIDEWAYS: i32 = 8;
+
 /// Pointer and keyboard handlers for the track.
 #[derive(Clone)]
 pub(super) struct Scrub {
     pub(super) app: AppHandle,
     pub(super) picture: Rc<Timeline>,
+    pub(super) pressed: Drag,
+}
+
+/// What the pointer is doing on the track.
+#[derive(Default)]
+pub(crate) struct Press {
     /// The flag that is being dragged.
-    pub(super) dragged: Rc<RefCell<Option<Dragged>>>,
+    flag: Option<Dragged>,
+    /// Where a finger came down that may yet turn out to scroll the page. Until it does not, nothing changes.
+    undecided: Option<(i32, i32)>,
 }
 
 impl Scrub {
@@ -32,23 +43,36 @@ impl Scrub {
             let Some(track) = track(&event).filter(|_| event.button() == 0) else { return };
             // Without capture a drag that leaves the track ends there.
             let _captured = track.set_pointer_capture(event.pointer_id());
-            scrub.app.send(Msg::Pause);
-            let flag = Dragged::press(&event);
-            if flag.is_none() {
-                scrub.go(&track, &event, true);
+            let undecided = (event.pointer_type() == "touch").then(|| (event.client_x(), event.client_y()));
+            *scrub.pressed.borrow_mut() = Press { flag: Dragged::press(&event), undecided };
+            if undecided.is_none() {
+                scrub.begin(&track, &event);
             }
-            *scrub.dragged.borrow_mut() = flag;
         })
+    }
+
+    fn begin(&self, track: &Element, event: &PointerEvent) {
+        self.pressed.borrow_mut().undecided = None;
+        self.app.send(Msg::Pause);
+        if self.pressed.borrow().flag.is_none() {
+            self.go(track, event, true);
+        }
     }
 
     pub(super) fn drag(&self) -> Callback<PointerEvent> {
         let scrub = self.clone();
         Callback::from(move |event: PointerEvent| {
-            let Some(track) = track(&event) else { return };
-            if !track.has_pointer_capture(event.pointer_id()) {
+            let Some(track) = track(&event).filter(|it| it.has_pointer_capture(event.pointer_id())) else {
+                return;
+            };
+            let undecided = scrub.pressed.borrow().undecided;
+            if let Some((x, y)) = undecided {
+                if (event.client_x() - x).abs() > SIDEWAYS.max((event.client_y() - y).abs()) {
+                    scrub.begin(&track, &event);
+                }
                 return;
             }
-            match &mut *scrub.dragged.borrow_mut() {
+            match &mut scrub.pressed.borrow_mut().flag {
                 Some(flag) => flag.drag(&event, scrub.at(&track, &event), scrub.picture.window),
                 None => scrub.go(&track, &event, false),
             }
@@ -57,9 +81,12 @@ impl Scrub {
 
     pub(super) fn release(&self) -> Callback<PointerEvent> {
         let scrub = self.clone();
-        Callback::from(move |_| {
-            let flag = scrub.dragged.borrow_mut().take();
-            if let Some(flag) = flag {
+        Callback::from(move |event: PointerEvent| {
+            let is_tap = scrub.pressed.borrow().undecided.is_some();
+            if let Some(track) = track(&event).filter(|_| is_tap) {
+                scrub.begin(&track, &event);
+            }
+            if let Some(flag) = scrub.pressed.take().flag {
                 flag.release(&scrub.app);
             }
         })
@@ -67,9 +94,9 @@ impl Scrub {
 
     /// Handles an interrupted drag: nothing moves.
     pub(super) fn cancel(&self) -> Callback<PointerEvent> {
-        let dragged = self.dragged.clone();
+        let pressed = self.pressed.clone();
         Callback::from(move |_| {
-            if let Some(flag) = dragged.borrow_mut().take() {
+            if let Some(flag) = pressed.take().flag {
                 flag.put_back();
             }
         })
@@ -98,7 +125,9 @@ impl Scrub {
     pub(super) fn key(&self) -> Callback<KeyboardEvent> {
         let scrub = self.clone();
         Callback::from(move |event: KeyboardEvent| {
-            if event.alt_key() || event.ctrl_key() || event.meta_key() {
+            let is_remote =
+                event.key().starts_with("Page") && scrub.app.read(|model| model.ui().is_presenting);
+            if event.alt_key() || event.ctrl_key() || event.meta_key() || is_remote {
                 return;
             }
             let window = scrub.picture.window;

@@ -1,6 +1,5 @@
 //! The timeline: one slider over virtual time, and the branches on the same scale.
 
-use std::cell::RefCell;
 use std::rc::Rc;
 
 use netsplit_sim::time::SimTime;
@@ -8,12 +7,13 @@ use netsplit_view::timeline::{self, Window};
 use netsplit_words::say;
 use yew::prelude::{Html, html};
 
-use super::TransportProps;
 use super::branches::branches;
-use super::flags::{Dragged, flags};
+use super::flags::flags;
 use super::scrub::Scrub;
 use super::track::{outages, track};
+use super::{Drag, TransportProps};
 use crate::state::decimal::percent;
+use crate::state::layout::Part;
 use crate::state::model::{Model, Versus};
 use crate::state::options::Lock;
 
@@ -21,17 +21,17 @@ use crate::state::options::Lock;
 const SPACING: f64 = 14.0;
 
 /// The timeline.
-pub(crate) fn timeline(props: &TransportProps, dragged: Rc<RefCell<Option<Dragged>>>) -> Html {
-    props.app.read(|model| draw(props, model, dragged))
+pub(crate) fn timeline(props: &TransportProps, pressed: Drag) -> Html {
+    props.app.read(|model| draw(props, model, pressed))
 }
 
-fn draw(props: &TransportProps, model: &Model, dragged: Rc<RefCell<Option<Dragged>>>) -> Html {
+fn draw(props: &TransportProps, model: &Model, pressed: Drag) -> Html {
     let session = model.session();
     let now = session.run().now();
     let window = props.window;
     let picture = Rc::new(timeline::timeline(session.run(), window, SPACING));
     let known = percent(picture.known_x.clamp(0.0, 1_000.0));
-    let scrub = Scrub { app: props.app.clone(), picture: picture.clone(), dragged };
+    let scrub = Scrub { app: props.app.clone(), picture: picture.clone(), pressed };
     html! {
         <>
         <div class="timeline">
@@ -62,7 +62,8 @@ fn draw(props: &TransportProps, model: &Model, dragged: Rc<RefCell<Option<Dragge
                 <svg class="cursor" overflow="visible"><path d="M0 4V32M-6 1H6L0 9Z" /></svg>
             </svg>
         </div>
-        { branches(&props.app, session, window) }
+        // Otherwise the tray has them.
+        if props.layout.shows(Part::Details) || !props.layout.shows(Part::Timeline) { { branches(&props.app, session, window) } }
         </>
     }
 }

@@ -39,6 +39,8 @@ pub enum Icon {
     Compare,
     /// The four corners of a frame.
     Fill,
+    /// An arrow to the upper right.
+    Leave,
 }
 
 impl Icon {
@@ -66,6 +68,7 @@ impl Icon {
             Self::Fill => {
                 "M2 2h5v1.6H3.6V7H2zM9 2h5v5h-1.6V3.6H9zM2 9h1.6v3.4H7V14H2zM12.4 9H14v5H9v-1.6h3.4z"
             }
+            Self::Leave => "M5 3h8v8h-1.6V5.7L4 13.1 2.9 12l7.4-7.4H5z",
             Self::Down => "M3 5.5 8 10.5l5-5 1 1L8 12.6l-6-6z",
         }
     }

@@ -17,7 +17,6 @@ use crate::state::stage_contract::AppHandle;
 pub fn notices(app: &AppHandle, ui: &Ui) -> Html {
     let waiting = ui.notices.len().saturating_sub(1);
     let shown = not_loaded(app).or_else(|| ui.shown_notice().map(|notice| line(app, notice, waiting)));
-    let shown = shown.or_else(|| ui.summary.as_ref().map(|summary| line(app, summary, 0)));
     html! {
         <section class="notices" aria-label={say!("Notices")}>
             { shown.unwrap_or_default() }
@@ -83,9 +82,6 @@ fn offered(app: &AppHandle, offer: Offer) -> Html {
             app.sends(Msg::Open(["#scenario=", gallery::labs::OPENING].concat(), Origin::Inside)),
         ),
         Offer::Renew => (say!("Reload"), renews(app)),
-        Offer::FirstLesson => {
-            (say!("First lesson"), app.sends(Msg::Open("#lesson=first-cut".to_owned(), Origin::Inside)))
-        }
     };
     button(ButtonStyle::Framed, words, onclick)
 }

@@ -8,8 +8,9 @@ use netsplit_sim::history::Operation;
 use netsplit_sim::id::{Link, MessageId, NodeId, WallId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::time::SimTime;
+use netsplit_web::state::layout::Viewport;
 use netsplit_web::state::model::{CompareWith, Model, cold_start};
-use netsplit_web::state::msg::{Dialog, Frame, Msg};
+use netsplit_web::state::msg::{Dialog, Msg};
 use netsplit_web::state::options::Options;
 use netsplit_web::state::session::ScriptEdit;
 use netsplit_web::state::stage_contract::Side;
@@ -30,7 +31,7 @@ fn ask(model: &mut Model, msg: Msg) {
 fn open(fragment: &str) -> Model {
     let mut model = cold_start(fragment, Options::default(), false);
     // The second run catches up, and both are checked.
-    ask(&mut model, Msg::Frame(Frame::Roomy));
+    ask(&mut model, Msg::Viewport(Viewport::new(1_440.0, 900.0)));
     model
 }
 

@@ -5,8 +5,9 @@ use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::time::SimTime;
+use netsplit_web::state::layout::Viewport;
 use netsplit_web::state::model::{CompareWith, Model, cold_start};
-use netsplit_web::state::msg::{Frame, Msg, Origin, Panel};
+use netsplit_web::state::msg::{Msg, Origin, Panel};
 use netsplit_web::state::options::Options;
 
 fn page(fragment: &str) -> Model {
@@ -180,7 +181,7 @@ fn branches_are_named_after_what_was_edited_in_them() {
 fn on_a_phone_a_new_protocol_opens_with_its_editor_and_a_classic_does_not() {
     for (scenario, sheet) in [(code::NEW, Some(Panel::Code)), ("script/chord", None)] {
         let mut model = cold_start("", Options::default(), false);
-        model.update(Msg::Frame(Frame::Stacked));
+        model.update(Msg::Viewport(Viewport::new(390.0, 664.0)));
         model.update(Msg::Open(format!("#scenario={scenario}"), Origin::Inside));
         assert_eq!(model.ui().shown_beside(), sheet, "{scenario}");
     }

@@ -9,8 +9,9 @@ use netsplit_web::embed::host_request::{HostCommand, HostRequest, read};
 use netsplit_web::embed::reported_state::ReportedState;
 use netsplit_web::embed::run_command::run_command;
 use netsplit_web::embed::state::{fragment, state};
+use netsplit_web::state::layout::Viewport;
 use netsplit_web::state::model::{Model, Prediction, cold_start};
-use netsplit_web::state::msg::{Dialog, Frame, Msg, Origin, Panel, Tool};
+use netsplit_web::state::msg::{Dialog, Msg, Origin, Panel, Tool};
 use netsplit_web::state::options::Options;
 use serde_json::{Value, json};
 
@@ -40,7 +41,7 @@ impl Schema {
 #[test]
 fn a_chosen_panel_is_open_where_there_is_room_below_the_stage() {
     let mut model = page("?embed=1&panels=log,events", "#scenario=raft/playground");
-    model.update(Msg::Frame(Frame::Stacked));
+    model.update(Msg::Viewport(Viewport::new(390.0, 664.0)));
     assert_eq!(model.ui().sheet, None);
     model.update(Msg::ShowChosen);
     assert_eq!(model.ui().sheet, Some(Panel::Log));
@@ -142,6 +143,7 @@ fn every_message_that_the_schema_allows_is_understood() {
         own("seek", json!({ "t": 1_000 })),
         own("seek", json!({ "step": 12 })),
         own("theme", json!({ "theme": "contrast" })),
+        own("do", json!({ "action": "cut:n1|n2,n3" })),
         json!("slide:start"),
         json!("slide:stop"),
         json!({ "subject": "SPLICE.getState.response", "message_id": "m", "state": null }),
@@ -157,7 +159,12 @@ fn every_message_that_the_schema_allows_is_understood() {
             Some(_) => {}
         }
     }
-    for message in [own("seek", json!({})), own("seek", json!({ "t": -1 })), own("dance", json!({}))] {
+    for message in [
+        own("seek", json!({})),
+        own("seek", json!({ "t": -1 })),
+        own("dance", json!({})),
+        own("do", json!({})),
+    ] {
         assert!(schema.refuses(&message).is_some(), "{message} is no message");
         assert!(
             matches!(read(&message), Some(HostRequest::HostCommand { command: Err(_), .. })),

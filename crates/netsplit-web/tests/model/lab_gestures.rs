@@ -152,7 +152,7 @@ fn a_lab_is_known_by_a_field_that_does_not_affect_its_run() {
 #[test]
 fn a_classic_opens_on_its_stage_with_its_summary() {
     let model = open("#scenario=script/zab");
-    assert_eq!(model.ui().summary.as_ref().unwrap().text, model.session().scenario().summary);
+    assert_eq!(model.ui().summary.as_ref().unwrap(), &model.session().scenario().summary);
     assert!(model.ui().side != Some(Panel::Code) && model.shown_panels().has(Panel::Code));
     let named = cold_start("#scenario=script/zab", Options::parse("?panels=code,inspector"), true);
     assert_eq!(named.ui().side, Some(Panel::Code));

@@ -10,10 +10,11 @@ use netsplit_sim::id::{NodeId, WallId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::time::SimTime;
 use netsplit_web::panel::lesson::sheet::sheet;
+use netsplit_web::state::layout::Viewport;
 use netsplit_web::state::model::teaching::change::{LessonChange, Spot};
 use netsplit_web::state::model::teaching::learning::Learning;
 use netsplit_web::state::model::{Model, cold_start};
-use netsplit_web::state::msg::{Frame, Msg, Origin, Panel, Selection};
+use netsplit_web::state::msg::{Msg, Origin, Panel, Selection};
 use netsplit_web::state::options::Options;
 
 use crate::student::{EXAMPLE, link_to, predictions};
@@ -286,7 +287,7 @@ fn closing_the_panel_below_a_lesson_leaves_the_lesson() {
 fn on_a_phone_every_step_opens_on_its_text() {
     for item in all() {
         let mut model = opened(&format!("#lesson={}", item.name), "?play=0", true);
-        model.update(Msg::Frame(Frame::Stacked));
+        model.update(Msg::Viewport(Viewport::new(390.0, 664.0)));
         assert_eq!(model.ui().sheet, Some(Panel::Lesson), "{}", item.name);
         for step in 1..learning(&model).lesson().steps.len() {
             model.update(Msg::Lesson(LessonChange::Step(step)));

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use netsplit_scenarios::document::Speed;
 use netsplit_scenarios::gallery::{FIRST, GalleryItem, gallery};
 use netsplit_sim::describe::ParamKind;
-use netsplit_sim::id::{Link, NodeId, Step, Topology, WallId};
+use netsplit_sim::id::{Link, NodeId, Step, WallId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_view::stage::wall::{Sketch, WallShape};
@@ -305,7 +305,7 @@ fn a_bad_link_at_the_start_is_told_and_nothing_plays() {
 }
 
 #[test]
-fn notices_are_shown_one_at_a_time_with_the_newest_first_and_the_greeting_last() {
+fn notices_are_shown_one_at_a_time_with_the_newest_first() {
     let mut model = page("");
     model.update(Msg::Warn("older".to_owned()));
     model.update(Msg::Warn("newer".to_owned()));
@@ -471,22 +471,9 @@ fn the_inspector_compares_with_the_node_before_it_last_changed() {
 }
 
 #[test]
-fn who_comes_without_a_link_is_told_what_to_look_at_until_another_run_is_opened() {
+fn who_comes_without_a_link_is_offered_the_first_lesson_until_another_run_is_opened() {
     let mut model = page_at(700);
-    let told = |model: &Model| {
-        model
-            .ui()
-            .notices
-            .iter()
-            .find_map(|notice| notice.offers.contains(&Offer::FirstLesson).then(|| notice.text.clone()))
-    };
-    assert!(told(&model).is_some_and(|text| text.starts_with("These servers store the same data.")));
-    let apart = |id: NodeId| [NodeId::server(2), NodeId::server(3), NodeId::client(1)].contains(&id);
-    let everyone = || Topology { servers: 5, clients: 2 }.everyone();
-    let links = everyone().flat_map(|from| everyone().map(move |to| Link::new(from, to)));
-    let cuts = links.filter(|link| apart(link.from) != apart(link.to)).collect();
-    model.update(Msg::Intervene { what: Intervention::SetWall(WallId(1), cuts), sketch: None });
-    assert!(told(&model).is_some_and(|text| text.starts_with("Now watch c2:")), "{:?}", told(&model));
+    assert!(model.ui().greets && model.ui().notices.is_empty());
     model.update(Msg::Open("#scenario=raft/playground".to_owned(), Origin::Inside));
-    assert_eq!(told(&model), None);
+    assert!(!model.ui().greets);
 }

@@ -3,12 +3,13 @@
 use netsplit_words::{say, told, word};
 use yew::prelude::{Html, html};
 
-const ANYWHERE: [(&str, &str); 9] = [
+const ANYWHERE: [(&str, &str); 10] = [
     ("Space, Alt K", word!("Play or pause")),
     ("Alt L", word!("One event forward")),
     ("Alt J", word!("One event back")),
     (".", word!("One event forward")),
     (",", word!("One event back")),
+    ("Page Down, Page Up", word!("To the next or previous beat of a lesson, or election or fault of a run")),
     ("Alt R", word!("Reset the run to how it was opened")),
     ("Ctrl Z", word!("Undo the last change")),
     ("Ctrl Y, Ctrl Shift Z", word!("Redo")),

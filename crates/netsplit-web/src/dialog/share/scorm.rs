@@ -35,7 +35,7 @@ fn ScormSection(props: &Props) -> Html {
         wasm_bindgen_futures::spawn_local(async move {
             let Some(zip) = package.zip().await else {
                 return status.set(say!(
-                    "The package needs netsplit.html from this site. Check the connection, and try again."
+                    "The package needs netsplit.html and the zip library from this site. Check the connection, and try again."
                 ));
             };
             save::binary(&app, &file_name(&package.title).replace(".json", "-scorm.zip"), &zip);

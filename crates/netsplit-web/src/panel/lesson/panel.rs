@@ -75,7 +75,7 @@ fn draw(app: &AppHandle, learning: &Learning, heading: &NodeRef) -> Html {
             if !learning.shows_its_run() { { elsewhere(app, step) } }
             <div class="lesson-beat" key={format!("{step}-{beat}")}>{ intro }{ prose::beat(app, learning, &beats[beat]) }{ step_panel(app, learning) }</div>
             if (step + 1, beat + 1) == (lesson.steps.len(), beats.len()) { { ending(app, learning) } }
-            { ways(app, (step, lesson.steps.len()), (beat, beats.len())) }
+            { ways(app, learning) }
             { all_steps(app, learning) }
         </article>
     }
@@ -107,10 +107,10 @@ fn elsewhere(app: &AppHandle, step: usize) -> Html {
 }
 
 /// The Back button, a progress bar and the Next button.
-fn ways(app: &AppHandle, (step, steps): (usize, usize), (beat, beats): (usize, usize)) -> Html {
-    let back = beat.checked_sub(1).map(LessonChange::Beat).or(step.checked_sub(1).map(LessonChange::Step));
-    let next_step = (step + 1 < steps).then_some(LessonChange::Step(step + 1));
-    let next = (beat + 1 < beats).then_some(LessonChange::Beat(beat + 1)).or(next_step);
+fn ways(app: &AppHandle, learning: &Learning) -> Html {
+    let (step, steps) = (learning.step(), learning.lesson().steps.len());
+    let (beats, beat) = learning.beats();
+    let (beats, back, next) = (beats.len(), learning.back(), learning.next());
     html! {
         <nav class="lesson-ways" aria-label={say!("Steps of the lesson")}>
             if let Some(back) = back {

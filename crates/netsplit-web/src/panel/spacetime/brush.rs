@@ -13,7 +13,7 @@ use netsplit_view::spacetime::draw::{arrows, axis, bands, events, lanes};
 use netsplit_view::spacetime::hit::Target;
 use web_sys::{HtmlCanvasElement, window};
 
-use super::canvas::{Canvas, ratio};
+use super::canvas::Canvas;
 use super::header;
 use super::highlight::{self, Highlight, Mark};
 use super::influence::InfluenceEnds;
@@ -21,6 +21,7 @@ use super::ink::Ink;
 use super::keyboard_focus::Stop;
 use super::source::{Light, Source};
 use crate::browser::frame;
+use crate::browser::window::pixel_ratio;
 use crate::stage::draw::colours::Colours;
 use crate::state::decimal;
 use crate::state::model::Model;
@@ -98,8 +99,9 @@ impl Brush {
             self.shown = None;
         }
         let (source, light) = (Source::of(model), Light::of(model));
-        let same =
-            |shown: &LastDrawing| shown.source == source && shown.light == light && shown.ratio == ratio();
+        let same = |shown: &LastDrawing| {
+            shown.source == source && shown.light == light && shown.ratio == pixel_ratio()
+        };
         let due = !model.playback().playing() || frame::clock() >= self.rest_until;
         if !self.shown.as_ref().is_some_and(same) && (due || self.shown.is_none()) {
             let begun = frame::clock();
@@ -117,7 +119,7 @@ impl Brush {
         below.clear(size.0, size.1);
         let ink = Ink { context: &below.context, colours: &self.colours, em: self.em };
         draw(&ink, model, &picture, &place);
-        self.shown = Some(LastDrawing { source, light, ratio: ratio(), picture, place });
+        self.shown = Some(LastDrawing { source, light, ratio: pixel_ratio(), picture, place });
     }
 
     /// Draws the cursor and the highlights.

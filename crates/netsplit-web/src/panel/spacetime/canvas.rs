@@ -1,7 +1,9 @@
 //! A canvas with one pixel per device pixel.
 
 use wasm_bindgen::JsCast;
-use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, window};
+use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
+
+use crate::browser::window::pixel_ratio;
 
 /// A canvas and its drawing context.
 pub struct Canvas {
@@ -19,7 +21,7 @@ impl Canvas {
 
     /// Resizes and clears the canvas.
     pub fn clear(&self, width: f64, height: f64) {
-        let ratio = ratio();
+        let ratio = pixel_ratio();
         let pixels = |length: f64| (length * ratio).round().clamp(1.0, 8_192.0) as u32;
         let (wide, high) = (pixels(width), pixels(height));
         if self.element.width() != wide || self.element.height() != high {
@@ -30,9 +32,4 @@ impl Canvas {
         let _ = self.context.set_transform(ratio, 0.0, 0.0, ratio, 0.0, 0.0);
         self.context.clear_rect(0.0, 0.0, width, height);
     }
-}
-
-/// Device pixels per CSS pixel.
-pub fn ratio() -> f64 {
-    window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, 3.0)
 }

@@ -9,6 +9,7 @@ use yew::prelude::{hook, use_effect_with};
 
 use super::gesture::Move;
 use super::input::DiagramInput;
+use crate::browser::window;
 
 /// Listens for as long as the component lives.
 #[hook]
@@ -53,8 +54,8 @@ fn listener<E: JsCast>(
 }
 
 fn pixel(plot: &Element, event: &MouseEvent) -> Point {
-    let bounds = plot.get_bounding_client_rect();
-    Point::new(f64::from(event.client_x()) - bounds.left(), f64::from(event.client_y()) - bounds.top())
+    let (x, y) = window::pointer_in(plot, event);
+    Point::new(x, y)
 }
 
 fn press(input: &DiagramInput, plot: &Element, event: &PointerEvent) {

@@ -9,7 +9,8 @@ use crate::state::model::Ui;
 use crate::state::msg::{Choices, Msg, Tool};
 use crate::state::stage_contract::AppHandle;
 
-/// With nothing left to cancel, an embedded page gives the keyboard back to its host.
+/// With nothing left to cancel, an embedded page gives the keyboard back to its host, and any other
+/// ends its presentation.
 pub(super) fn escape(app: &AppHandle, event: &KeyboardEvent) {
     // The browser closes these itself. Old ones refuse the second selector, so each is tried alone.
     if ["dialog[open]", ":popover-open"].into_iter().any(exists) {
@@ -21,6 +22,8 @@ pub(super) fn escape(app: &AppHandle, event: &KeyboardEvent) {
         app.send(msg);
     } else if app.read(|model| model.options().embed) {
         keyboard_exit::leave();
+    } else if app.read(|model| model.ui().is_presenting) {
+        app.send(Msg::Present(false));
     }
 }
 

@@ -8,23 +8,19 @@ use yew::html::Scope;
 
 use super::escape::escape;
 use super::{App, Wake};
-use crate::browser::{self, loading};
+use crate::browser::{self, loading, window};
 use crate::embed::host::heard;
 use crate::embed::host_session::HostSessionEvent;
 use crate::embed::keys::pass_on;
 use crate::files::drop_overlay;
-use crate::state::msg::{Dialog, Frame, Msg, Origin, Selection};
+use crate::state::layout::{FullScreen, Viewport};
+use crate::state::model::Model;
+use crate::state::msg::{Dialog, Msg, Origin, Selection};
 use crate::state::options::Motion;
 use crate::state::stage_contract::AppHandle;
 
 /// Matches if the system prefers reduced motion.
 pub(super) const STILL: &str = "(prefers-reduced-motion: reduce)";
-/// The queries that decide the [`Frame`].
-const NARROW: &str = "(max-width: 760px)";
-const UPRIGHT: &str = "(orientation: portrait)";
-const ROOMY: &str = "(min-width: 1200px) and (min-height: 860px)";
-/// Matches if an iframe has room for an open panel below its stage.
-const TALL: &str = "(min-height: 600px)";
 /// Elements that Space activates or scrolls.
 const USES_SPACE: &str = "button, summary, .panel-content";
 
@@ -33,14 +29,16 @@ pub(super) struct Listeners {
     kept: Vec<EventListener>,
 }
 
-/// The frame for this window. That of an embedded page depends on its width alone, because its host chooses the
-/// panels and may fit the height to them.
-pub(super) fn frame(is_embedded: bool) -> Frame {
-    match [NARROW, ROOMY, UPRIGHT].map(browser::matches) {
-        [false, is_roomy, _] if is_roomy || is_embedded => Frame::Roomy,
-        [false, _, false] => Frame::Beside,
-        _ => Frame::Stacked,
-    }
+/// The window as it is now; `None` while it is hidden and has no size.
+pub(super) fn viewport() -> Option<Viewport> {
+    let (width, height) = window::size().filter(|(width, height)| width * height > 0.0)?;
+    let full_screen = match window::full_screen() {
+        (_, true) => FullScreen::On,
+        (true, false) => FullScreen::Allowed,
+        (false, false) => FullScreen::Denied,
+    };
+    let (is_coarse, is_framed) = (browser::matches(window::COARSE), browser::is_framed());
+    Some(Viewport { width, height, is_coarse, is_framed, full_screen })
 }
 
 /// Registers all listeners.
@@ -74,19 +72,15 @@ pub(super) fn listen(app: &AppHandle, link: &Scope<App>) -> Listeners {
         let link = link.clone();
         listeners.add(&window, "storage", move |_| link.send_message(Wake::Stored));
     }
-    if !app.read(|model| model.options().fills_window()) {
-        listeners.media(app, NARROW, |_| Msg::Frame(frame(true)));
-    } else {
-        for query in [NARROW, UPRIGHT, ROOMY] {
-            listeners.media(app, query, |_| Msg::Frame(frame(false)));
-        }
+    for name in ["resize", "fullscreenchange"] {
+        let app = app.clone();
+        listeners
+            .add(&window, name, move |_| viewport().into_iter().for_each(|it| app.send(Msg::Viewport(it))));
     }
-    if (is_embedded && browser::matches(TALL)) || !browser::matches(NARROW) {
-        app.send(Msg::ShowChosen);
-    }
+    listeners.media(app, window::COARSE, |_| viewport().map(Msg::Viewport));
     listeners.add(&window, "online", |_| loading::retry());
     if app.read(|model| model.options().motion == Motion::Auto) {
-        listeners.media(app, STILL, Msg::Still);
+        listeners.media(app, STILL, |is_still| Some(Msg::Still(is_still)));
     }
     listeners
 }
@@ -109,13 +103,13 @@ impl Listeners {
     }
 
     /// Sends a message whenever the result of a media query changes.
-    fn media(&mut self, app: &AppHandle, query: &str, msg: fn(bool) -> Msg) {
+    fn media(&mut self, app: &AppHandle, query: &str, msg: fn(bool) -> Option<Msg>) {
         let Some(list) = browser::media(query) else { return };
         let app = app.clone();
         self.add(list.unchecked_ref(), "change", move |event| {
             let list = event.target().and_then(|target| target.dyn_into::<MediaQueryList>().ok());
-            if let Some(list) = list {
-                app.send(msg(list.matches()));
+            if let Some(msg) = list.and_then(|list| msg(list.matches())) {
+                app.send(msg);
             }
         });
     }
@@ -133,7 +127,9 @@ fn key(app: &AppHandle, event: &KeyboardEvent) {
         (false, true) => anywhere(&event.code()),
         (false, false) if event.key() == "Escape" => return escape(app, event),
         (false, false) if matches!(event.key().as_str(), "Delete" | "Backspace") => remove_wall(app, event),
-        (false, false) => in_place(event, app.read(|model| model.options().embed)),
+        (false, false) => {
+            app.read(|model| remote(event, model).or_else(|| in_place(event, model.options().embed)))
+        }
     };
     match msg {
         Some(msg) => {
@@ -183,6 +179,27 @@ fn with_control(event: &KeyboardEvent) -> Option<Msg> {
 
 fn focus(event: &KeyboardEvent) -> Option<Element> {
     event.target().and_then(|target| target.dyn_into().ok())
+}
+
+/// The keys that a presenter's remote sends. Outside a presentation they keep any other meaning: an embedded page
+/// leaves them to its host, and a panel scrolls by them.
+fn remote(event: &KeyboardEvent, model: &Model) -> Option<Msg> {
+    let is_in = |selector| focus(event).is_some_and(|focus| within(&focus, selector));
+    let is_presenting = model.ui().is_presenting;
+    let (msg, is_page_key) = match event.key().as_str() {
+        "PageDown" => (Msg::PageForward, true),
+        "PageUp" => (Msg::PageBack, true),
+        "ArrowRight" => (Msg::PageForward, false),
+        "ArrowLeft" => (Msg::PageBack, false),
+        _ => return None,
+    };
+    let is_free = match (is_presenting, is_page_key) {
+        (true, true) => true,
+        (true, false) => !is_in("input, select"),
+        (false, true) => !model.options().embed && !is_in("input, select, .panel-content:not(#panel-lesson)"),
+        (false, false) => false,
+    };
+    (is_free && !is_in("textarea, dialog, [contenteditable]")).then_some(msg)
 }
 
 fn in_place(event: &KeyboardEvent, embedded: bool) -> Option<Msg> {

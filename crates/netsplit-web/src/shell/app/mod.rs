@@ -5,6 +5,7 @@ mod hosting;
 mod listeners;
 mod pair;
 mod render;
+mod style;
 
 use std::cell::RefCell;
 use std::collections::VecDeque;
@@ -21,6 +22,7 @@ use crate::browser::{self, language, loading};
 use crate::embed::host_session::{HostSession, HostSessionEvent};
 use crate::embed::inline;
 use crate::parts::{CONTROLS, WORK};
+use crate::state::layout::Layout;
 use crate::state::model::{self, Address, Effects, Model};
 use crate::state::msg::{Msg, Origin};
 use crate::state::offline;
@@ -35,6 +37,8 @@ pub struct App {
     frames: FrameLoop,
     address: AddressBar,
     schedule: Rc<RefCell<FrameSchedule>>,
+    /// The layout that the style sheets were last given.
+    layout: Layout,
     /// What to paint after the page is rendered.
     redraw: Redraw,
     said: Announcement,
@@ -89,11 +93,16 @@ impl Component for App {
         options.warnings.extend(language::apology());
         let still = browser::matches(listeners::STILL);
         let embedded = options.embed;
-        present(&options);
+        apply_theme(&options);
         loading::pause();
         let mut model = opened(inline.text, options, still);
         // Update directly: a message would arrive only after a first render with the desktop layout.
-        model.update(Msg::Frame(listeners::frame(!model.options().fills_window())));
+        listeners::viewport().into_iter().for_each(|viewport| {
+            model.update(Msg::Viewport(viewport));
+        });
+        model.update(Msg::ShowChosen);
+        let layout = model.layout();
+        style::apply(&layout);
         let handle = AppHandle::new(model, ctx.link().callback(Wake::Do));
         let link = ctx.link().clone();
         let schedule = Rc::default();
@@ -101,6 +110,7 @@ impl Component for App {
             frames: frame_loop(&handle, ctx, Rc::clone(&schedule)),
             address: AddressBar::new(embedded),
             schedule,
+            layout,
             redraw: Redraw::Everything,
             said: Announcement {
                 sentence: (0, String::new()),
@@ -147,6 +157,10 @@ impl Component for App {
         if has_host && let Ok(controls) = CONTROLS.get() {
             (controls.serve_host)(self, ctx.link());
         }
+        let layout = self.handle.read(Model::layout);
+        if std::mem::replace(&mut self.layout, layout) != layout {
+            style::apply(&layout);
+        }
         self.look_again();
         self.say();
         self.handle.read(Model::awaited).into_iter().for_each(loading::request);
@@ -158,9 +172,7 @@ impl Component for App {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
-        let title =
-            self.handle.read(|model| language::of_document(&model.session().scenario().title).to_owned());
-        browser::set_title(&title);
+        self.handle.read(|model| browser::set_title(model.title()));
         browser::show_dialog();
         self.handle.paint(self.redraw);
         if first {
@@ -172,11 +184,7 @@ impl Component for App {
     }
 }
 
-/// Applies the options that affect the document itself.
-fn present(options: &Options) {
-    if options.zoom != 100 {
-        browser::set_zoom(options.zoom);
-    }
+fn apply_theme(options: &Options) {
     // The boot script has applied the theme from the URL, but not that of a document without a URL.
     if address::query().is_empty() && options.theme != Theme::Auto {
         address::call_outside("setTheme", options.theme.name());

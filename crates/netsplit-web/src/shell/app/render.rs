@@ -4,16 +4,16 @@
 use netsplit_words::say;
 use yew::prelude::{Html, classes, html};
 
-use super::{App, pair};
+use super::{App, pair, style};
 use crate::browser::frame_schedule::PartRevisions;
 use crate::browser::loading;
 use crate::panel::{Details, DetailsProps};
 use crate::parts::LESSON_EDITOR;
+use crate::shell::frame_buttons::frame_buttons;
 use crate::shell::header::header;
 use crate::stage::Palette;
+use crate::state::layout::{Header, Part};
 use crate::state::model::{Model, Ui};
-use crate::state::msg::{Frame, Popover};
-use crate::state::options::{Controls, Lock};
 use crate::state::stage_contract::{Side, StageProps};
 use crate::transport::{Transport, TransportProps};
 use crate::widgets::notices::notices;
@@ -29,41 +29,36 @@ impl App {
     }
 
     fn draw_model(&self, model: &Model) -> Html {
-        let (ui, options, app) = (model.ui(), model.options(), &self.handle);
-        let embedded = options.embed;
+        let (ui, app, layout) = (model.ui(), &self.handle, &self.layout);
         let stage = self.stage_props(model);
-        let comparing = model.sides().versus().map(|_| "comparing");
-        let tools = options.controls == Controls::Full && model.closed(Lock::Faults).is_none();
         let has_panel =
             ui.map_editing.is_some() || ui.sheet.is_some_and(|panel| model.shown_panels().has(panel));
         let editor =
             model.lesson_draft().filter(|_| !ui.fills_page()).and_then(|_| loading::need(&LESSON_EDITOR));
         let class = classes!(
             "app",
-            (ui.frame == Frame::Stacked).then_some("compact"),
-            (ui.frame == Frame::Beside).then_some("beside"),
+            style::classes(layout, model.options()),
             (has_panel && !ui.fills_page()).then_some("has-panel"),
             ui.fills_page().then_some("fills"),
-            (embedded && ui.frame != Frame::Beside).then_some("embedded"),
-            (embedded && options.resize).then_some("sized"),
+            ui.is_presenting.then_some("presenting"),
             model.keeps_verdict().then_some("keeps-verdict"),
-            editor.map(|_| "edits-lesson"),
-            comparing
+            editor.map(|_| "edits-lesson")
         );
         html! {
             <>
                 <div {class} data-loaded={loading::is_complete().then_some("")}>
-                    if !embedded { { header(app, model) } }
+                    if layout.header != Header::None { { header(app, model, layout.header) } }
                     { notices(app, ui) }
-                    if tools {
+                    if model.offers_tools() && layout.shows(Part::Tools) {
                         <nav class="area-tools" aria-label={say!("Tools")}><Palette ..stage.clone() /></nav>
                     }
                     { pair::main(model, &stage) }
                     { crate::stage::map_editor::sheet(app, model) }
                     { embed::corner(app, model) }
-                    if options.controls != Controls::None {
-                        <Transport ..self.transport_props(model) />
+                    if layout.has_transport(model.options()) {
+                        <Transport ..TransportProps::of(app, model, *layout, self.revisions().transport) />
                     }
+                    { frame_buttons(app, model, layout) }
                     <Details turns={self.revisions()} of={self.details_props(model)} />
                     { editor.map(|editor| (editor.draw)(app, model)) }
                 </div>
@@ -95,24 +90,7 @@ impl App {
             tool: ui.tool,
             playing: playback.playing(),
             still: playback.still,
-            embedded: model.options().embed,
-        }
-    }
-
-    fn transport_props(&self, model: &Model) -> TransportProps {
-        let (ui, playback) = (model.ui(), model.playback());
-        TransportProps {
-            app: self.handle.clone(),
-            revision: self.revisions().transport,
-            playing: playback.playing() || model.progress_to_end().is_some(),
-            speed: playback.pace(),
-            skip_quiet: playback.skip_quiet,
-            late: playback.late(),
-            pace_open: ui.popover == Some(Popover::Pace),
-            window: model.scale(),
-            zoomed: ui.zoom.is_some(),
-            line: ui.line,
-            basic: model.options().controls == Controls::Basic,
+            layout: self.layout,
         }
     }
 
@@ -127,6 +105,8 @@ impl App {
             choices: ui.choices,
             panels: model.shown_panels(),
             frame: ui.frame,
+            has_tabs: self.layout.shows(Part::Tabs),
+            task: model.task().panel().filter(|_| self.layout.is_task_first),
             drawer: ui.drawer,
             side: ui.side,
             sheet: ui.sheet,

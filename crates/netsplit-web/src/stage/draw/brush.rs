@@ -115,7 +115,7 @@ impl Brush {
         let flights = self.flights.get_or_insert_with(|| Flights::new(run, &self.scene));
         mem::swap(&mut self.dots, &mut self.earlier_dots);
         flights.dots(run, &self.scene, now, self.motion, &mut self.dots);
-        let ratio = window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, 3.0);
+        let ratio = crate::browser::window::pixel_ratio();
         // A canvas that was touched is copied to the screen in full, even if it is empty.
         if self.drawn_at_ratio.replace(ratio) != Some(ratio) || self.dots != self.earlier_dots {
             self.draw_dots(run, ratio);

@@ -132,7 +132,7 @@ fn pill(context: &CanvasRenderingContext2d, word: &str, radius: f64, (fill, ink)
     context.move_to(-reach, 0.0);
     context.line_to(reach, 0.0);
     context.stroke();
-    context.set_font("12px system-ui, sans-serif");
+    context.set_font(&[&svg::num(netsplit_view::tokens::NOTE), "px system-ui, sans-serif"].concat());
     context.set_text_align("center");
     context.set_text_baseline("middle");
     context.set_fill_style_str(ink);

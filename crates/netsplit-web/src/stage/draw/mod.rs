@@ -175,8 +175,11 @@ impl Layers<'_> {
         let Some(retiming) = &self.look.retiming else { return Html::default() };
         let board = &self.controller.board;
         let (at, end) = (board.to_px(retiming.place), board.to_px(retiming.end));
-        let label =
-            board.keep_inside(at - Point::new(0.0, 22.0), svg::text_width(&retiming.label, 13.0), 20.0);
+        let label = board.keep_inside(
+            at - Point::new(0.0, 22.0),
+            svg::text_width(&retiming.label, netsplit_view::tokens::SIDE),
+            20.0,
+        );
         html! {
             <g class="retiming" aria-hidden="true">
                 <line x1={svg::num(at.x)} y1={svg::num(at.y)} x2={svg::num(end.x)} y2={svg::num(end.y)} />

@@ -38,6 +38,8 @@ pub struct StageController {
     pub side: Side,
     /// The selected tool.
     pub tool: Tool,
+    /// Whether the page is inside another, which a swipe should scroll.
+    pub is_framed: bool,
     /// Maps stage coordinates to pixels.
     pub board: Board,
     /// The scene from which the view model was built.
@@ -104,6 +106,12 @@ impl StageController {
             }
             (_, pen) => pen,
         }
+    }
+
+    /// Whether a finger that comes down on this item is left to the browser, to scroll the page around the frame.
+    pub fn scrolls_from(&self, grip: Option<GripName>) -> bool {
+        let is_draggable = !matches!(grip, None | Some(GripName::Link(_) | GripName::Message(_)));
+        self.is_framed && self.tool == Tool::Hand && !is_draggable
     }
 
     fn middle(&self, wall: WallId) -> Point {

@@ -11,6 +11,8 @@ use super::stroke::{Stroke, closed_loop};
 
 /// Moving less than this is a click.
 const SLOP: f64 = 5.0;
+/// A finger moves further during a tap.
+const FINGER_SLOP: f64 = 14.0;
 
 /// Whether a wall stops both directions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -133,6 +135,7 @@ struct Held {
     pen: Pen,
     from: Point,
     at: Point,
+    slop: f64,
     moved: bool,
     off: bool,
     stroke: Stroke,
@@ -142,7 +145,13 @@ impl Gesture {
     /// The pointer went down.
     pub fn press(&mut self, grip: PressTarget, pen: Pen, at: Point) {
         let stroke = Stroke::from(at);
-        self.held = Some(Held { grip, pen, from: at, at, moved: false, off: false, stroke });
+        self.held = Some(Held { grip, pen, from: at, at, slop: SLOP, moved: false, off: false, stroke });
+    }
+
+    /// A finger went down.
+    pub fn touch(&mut self, grip: PressTarget, pen: Pen, at: Point) {
+        self.press(grip, pen, at);
+        self.held.iter_mut().for_each(|held| held.slop = FINGER_SLOP);
     }
 
     /// The pointer moved; `off` means that it is outside the stage. Returns whether the preview changes.
@@ -150,7 +159,7 @@ impl Gesture {
         let Some(held) = &mut self.held else { return false };
         held.at = at;
         held.off = off;
-        held.moved |= held.from.distance(at) > SLOP;
+        held.moved |= held.from.distance(at) > held.slop;
         held.stroke.push(at);
         held.moved
     }

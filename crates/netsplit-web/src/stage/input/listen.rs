@@ -3,14 +3,14 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use gloo::events::EventListener;
+use gloo::events::{EventListener, EventListenerOptions};
 use netsplit_view::geometry::Point;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Event, KeyboardEvent, MouseEvent, PointerEvent, window};
 use yew::prelude::{hook, use_effect_with, use_mut_ref};
 
 use super::controller::StageController;
-use super::gesture::PressTarget;
+use super::gesture::{Pen, PressTarget};
 use super::grip_name::GripName;
 use crate::stage::dom;
 use crate::state::msg::Selection;
@@ -44,6 +44,7 @@ fn listen(latest: &Latest) -> Vec<EventListener> {
         pointer("pointerup", release),
         pointer("pointercancel", |controller, _| controller.interrupt()),
         listener(&document, "pointerdown", latest, second_finger),
+        listener(&document, "touchstart", latest, claim_touch),
         listener(&document, "keydown", latest, escape),
     ]
 }
@@ -55,13 +56,18 @@ fn listener(
     handle: impl Fn(&StageController, &Event) + 'static,
 ) -> EventListener {
     let latest = latest.clone();
-    EventListener::new(document, name, move |event| {
-        // The handler may trigger a render, which stores a new controller here.
-        let controller = latest.borrow().clone();
-        if let Some(controller) = controller {
-            handle(&controller, event);
-        }
-    })
+    EventListener::new_with_options(
+        document,
+        name,
+        EventListenerOptions::enable_prevent_default(),
+        move |event| {
+            // The handler may trigger a render, which stores a new controller here.
+            let controller = latest.borrow().clone();
+            if let Some(controller) = controller {
+                handle(&controller, event);
+            }
+        },
+    )
 }
 
 fn press(controller: &StageController, event: &PointerEvent) {
@@ -81,7 +87,24 @@ fn press(controller: &StageController, event: &PointerEvent) {
         return;
     }
     let grip = controller.grip(name, at);
-    controller.gesture.borrow_mut().press(grip, controller.pen(grip), at);
+    let mut gesture = controller.gesture.borrow_mut();
+    match event.pointer_type().as_str() {
+        "mouse" => gesture.press(grip, controller.pen(grip), at),
+        "touch" if controller.scrolls_from(name) => gesture.touch(grip, Pen::None, at),
+        _ => gesture.touch(grip, controller.pen(grip), at),
+    }
+}
+
+/// Keeps the browser from scrolling. Not all browsers apply `touch-action` to the children of an SVG element.
+fn claim_touch(controller: &StageController, event: &Event) {
+    let is_ours = dom::is_inside(event, ".stage-svg") && dom::is_of(&controller.root, event);
+    if is_ours
+        && controller.is_framed
+        && event.cancelable()
+        && !controller.scrolls_from(dom::grip_of_event(event))
+    {
+        event.prevent_default();
+    }
 }
 
 /// People start a stroke beyond the edge, to be sure that it cuts everything.

@@ -23,6 +23,9 @@ pub enum Setting {
 }
 
 impl Setting {
+    /// The most servers whose roles and values are legible at every size.
+    pub const MOST_SERVERS: u16 = 7;
+
     /// The parameters that it sets. R and W are at most N.
     pub fn params(self) -> Vec<(&'static str, ParamValue)> {
         match self {

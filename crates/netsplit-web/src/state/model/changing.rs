@@ -13,10 +13,9 @@ use netsplit_words::say;
 
 use super::sides::both_runs::OtherRunOutcome;
 use super::{Address, Draft, Effects, Model, NoticeTone, Offer, Ui};
-use crate::state::msg::Frame;
 use crate::state::parameter;
 use crate::state::playback::Drive;
-use crate::state::session::{BranchId, Place, ScriptEdit, Session, Sketch, end_of_micro};
+use crate::state::session::{BranchId, Place, ScriptEdit, Session, Sketch};
 
 /// The run has changed, so its link must be updated.
 const CHANGED: Effects = Effects { frames: false, link: true, address: Address::Replace, theme: false };
@@ -35,6 +34,7 @@ impl Model {
     /// Applies an intervention at the cursor. If the run is already known beyond the cursor, this starts a new branch.
     pub(super) fn intervene(&mut self, what: Intervention, sketch: Option<Sketch>) -> Effects {
         let left = self.sides.active.branch().name.clone();
+        let is_waiting = self.is_waiting_lab();
         let what = self.sides.numbered(what);
         let counterpart = self.sides.counterpart(&what, sketch.as_ref());
         let here = self.sides.active.intervene(what, sketch).map_err(|refused| refused.to_string());
@@ -45,10 +45,6 @@ impl Model {
             self.ui.warn(say!("{error}.", error = format::capital(refused)));
             return Effects::default();
         }
-        // A phone needs the room for what happens next.
-        if self.ui.frame == Frame::Stacked {
-            self.ui.summary = None;
-        }
         if here == Ok(true) {
             self.runs += 1;
             self.ui.line = None;
@@ -56,7 +52,7 @@ impl Model {
         }
         self.changed_in(here.err(), there);
         self.revision += 1;
-        if self.is_waiting_lab() {
+        if is_waiting {
             self.playback.go(Drive::Play);
             return Effects { frames: true, ..CHANGED };
         }
@@ -65,12 +61,11 @@ impl Model {
 
     /// Whether this is an embedded lab that has not been started. It rests only so as not to distract a reader.
     fn is_waiting_lab(&self) -> bool {
-        let run = self.session().run();
         self.options.embed
             && self.options.play.is_none()
             && !self.playback.still
-            && run.extension().lab.is_some()
-            && end_of_micro(run.now()) == end_of_micro(self.ui.opened_at)
+            && self.session().run().extension().lab.is_some()
+            && self.is_at_opening()
     }
 
     /// Called after a change to either run, since the point where they diverge may have moved.
@@ -172,12 +167,13 @@ impl Model {
             None => Ok(false),
         };
         match self.sides.active.reset().and_then(|here| Ok(there? || here)) {
-            Ok(true) => {
+            // A lab in an article is there to be started again, and has no room for a notice.
+            Ok(true) if !self.options.embed || self.lab().is_none() => {
                 self.ui.offer_undo(
                     say!("The run was reset to how it was opened, without your changes.").to_owned(),
                 );
             }
-            Ok(false) => self.ui.tell(say!("The run is at the start.").to_owned()),
+            Ok(_) => self.ui.tell(say!("The run is at the start.").to_owned()),
             Err(error) => self.ui.warn(say!("{error}.", error = format::capital(&error.to_string()))),
         }
         self.changed(Some(Place::After(Step(0))))

@@ -13,7 +13,7 @@ use netsplit_words::say;
 use super::{CompareWith, Model};
 use crate::state::lab::Setting;
 use crate::state::msg::{Dialog, Msg, Origin, Selection, Tool};
-use crate::state::options::Lock;
+use crate::state::options::{Controls, Lock};
 use crate::state::session::Session;
 
 impl Session {
@@ -78,6 +78,11 @@ impl Model {
                 .map(str::to_owned),
             _ => lock_of(msg).and_then(|lock| self.closed(lock)).map(str::to_owned),
         }
+    }
+
+    /// Whether the options allow the tools, and so the wall.
+    pub fn offers_tools(&self) -> bool {
+        self.options.controls == Controls::Full && self.closed(Lock::Faults).is_none()
     }
 
     /// Explains why this cannot be changed, if it is locked.

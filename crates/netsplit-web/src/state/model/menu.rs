@@ -1,7 +1,7 @@
 //! The page's context menus: the view model's items, the page's own, and the locks on both.
 
 use netsplit_sim::id::{NodeId, WallId};
-use netsplit_sim::intervention::Intervention;
+use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_view::panels::menu::{self, Action, Item, Menu};
 use netsplit_view::stage::scene::Scene;
 use netsplit_view::stage::wall::owns_wall;
@@ -56,6 +56,29 @@ impl Model {
         }
         Some(menu)
     }
+}
+
+/// The three items that people use most, if the menu of a node has many more.
+pub fn usual_items(menu: &Menu<MenuAction>) -> Option<Vec<Item<MenuAction>>> {
+    let is_usual = |item: &&Item<MenuAction>| match &item.action {
+        MenuAction::View(Action::Intervene { what, .. }) => matches!(
+            what,
+            Intervention::Crash(_, CrashKind::KeepWritten)
+                | Intervention::Restart(_)
+                | Intervention::Pause(_)
+                | Intervention::Resume(_)
+                | Intervention::Request { .. }
+        ),
+        action => matches!(action, MenuAction::View(Action::Request { .. })),
+    };
+    let all = || menu.groups.iter().flatten();
+    let mut usual = Vec::from_iter(all().filter(is_usual).cloned());
+    // If all of them are locked, the reason must still be seen.
+    if usual.iter().any(|item| item.disabled.is_none()) {
+        usual.retain(|item| item.disabled.is_none());
+    }
+    usual.truncate(3);
+    (!usual.is_empty() && all().count() > usual.len() + 1).then_some(usual)
 }
 
 fn is_order(item: &Item<MenuAction>) -> bool {

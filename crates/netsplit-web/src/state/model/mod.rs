@@ -1,11 +1,13 @@
 //! The page's state, and how messages change it. Independent of the browser: side effects are returned to the caller.
 
 mod announcements;
+mod arranging;
 mod asking;
 mod changing;
 mod crash_while_sending;
 mod exercise;
 mod finding;
+mod host_action;
 pub mod import;
 mod judging;
 mod locking;
@@ -28,7 +30,7 @@ pub use self::sides::both_runs::reach;
 pub use self::sides::versus::{CompareWith, Versus};
 pub use self::ui::notice::{Notice, NoticeTone, Offer};
 pub use exercise::exercise_key;
-pub use menu::MenuAction;
+pub use menu::{MenuAction, usual_items};
 pub use opening::{cold_start, needs_to_open};
 pub use predicting::Prediction;
 pub use sides::Sides;
@@ -47,7 +49,8 @@ use self::ui::timeline_window::timeline_window;
 use super::judging::LiveResults;
 use super::options::Options;
 use super::playback::{Drive, Playback};
-use super::session::{Place, Session};
+use super::session::{Place, Session, end_of_micro};
+use crate::browser::language;
 
 /// Everything the page shows. A new method that needs only one field belongs to the type of that field.
 pub struct Model {
@@ -134,10 +137,24 @@ impl Model {
     pub fn bound_for(&self) -> SimTime {
         match self.playback.drive {
             Drive::Go(Place::At(time) | Place::Within(time, _)) => time.min(self.sides.active.run().until()),
-            Drive::Go(Place::After(_)) | Drive::Rest | Drive::Play | Drive::NextMark(_) => {
-                self.sides.active.run().now()
-            }
+            Drive::Go(Place::After(_))
+            | Drive::Rest
+            | Drive::Play
+            | Drive::NextMark(_)
+            | Drive::NextTurn(_) => self.sides.active.run().now(),
         }
+    }
+
+    /// Whether the cursor is where the run was opened, or at its start.
+    pub fn is_at_opening(&self) -> bool {
+        let run = self.sides.active.run();
+        run.step() == Step(0) || end_of_micro(run.now()) == end_of_micro(self.ui.opened_at)
+    }
+
+    /// The title of what is open. For a lesson it is not the scenario's, which often gives away a prediction's answer.
+    pub fn title(&self) -> &str {
+        let lesson = self.lesson().filter(|learning| learning.shows_its_run());
+        language::of_document(lesson.map_or(&self.session().scenario().title, |it| &it.lesson().title))
     }
 
     /// How far the cursor has come, in percent, while it is seeking to the end of the run.

@@ -6,7 +6,7 @@ use netsplit_view::format;
 use netsplit_words::say;
 
 use super::{Address, Effects, Model, Ui};
-use crate::state::playback::Drive;
+use crate::state::playback::{Drive, is_turn};
 use crate::state::session::{Place, end_of_micro};
 
 /// Number of events simulated synchronously before the next frame: about a millisecond of work.
@@ -100,6 +100,13 @@ impl Model {
 
     pub(super) fn step_back(&mut self) -> Effects {
         self.go(Place::After(self.sides.active.branch().step_before()))
+    }
+
+    /// Goes to the last election or fault before the cursor, or else to the start.
+    pub(super) fn previous_turn(&mut self) -> Effects {
+        let run = self.sides.active.run();
+        let turn = run.known_marks().iter().rfind(|it| it.moment.step < run.step() && is_turn(it.mark));
+        self.go(Place::After(turn.map_or(Step(0), |it| it.moment.step)))
     }
 
     pub(super) fn previous_mark(&mut self) -> Effects {

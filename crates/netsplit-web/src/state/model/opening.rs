@@ -148,8 +148,8 @@ impl Model {
         let plays = self.options.play.unwrap_or(plays_at_once(&fragment) && !self.options.embed);
         let effects = self.take(opened, fragment.unknown, plays, origin);
         if is_bare && !self.options.embed {
-            self.ui.greet(&self.sides.active);
-        } else if is_introduced && !self.keeps_verdict() {
+            self.ui.greets = true;
+        } else if is_introduced && !self.keeps_verdict() && self.lab().is_none() {
             self.ui.introduce(&self.sides.active);
         }
         effects
@@ -248,10 +248,8 @@ impl Model {
         // A phone shows no panel by itself, but a new protocol is nothing without its editor.
         let is_new =
             gallery::find(code::NEW).is_some_and(|new| new.title == self.sides.active.scenario().title);
-        if shows_code
-            && self.options.fills_window()
-            && (self.ui.frame == Frame::Beside || (is_new && self.ui.has_sheet()))
-        {
+        let is_wanted = self.ui.frame == Frame::Beside || (is_new && self.ui.has_sheet());
+        if shows_code && is_wanted && self.options.fills_window() && !self.ui.is_presenting {
             self.ui.sheet = Some(Panel::Code);
         }
         let keeps_nothing = || self.sides.active.run().node(NodeId::server(0)).panels.is_empty();
@@ -280,6 +278,7 @@ impl Ui {
         let panels = options.shown_panels();
         Self {
             theme: options.theme,
+            is_presenting: options.present,
             drawer: panels.first_like(Panel::Log),
             side: panels.first_like(Panel::Inspector),
             ..Self::default()

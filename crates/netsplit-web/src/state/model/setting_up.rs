@@ -53,9 +53,6 @@ impl Model {
         let now = labs::at_speed(self.bound_for(), speed, series.record().scenario.speed);
         let effects = self.set_up_and_go(&|record| record.clone_from(series.record()), now);
         self.ui.lab_series = Some(series);
-        if self.ui.summary.is_some() {
-            self.ui.introduce(&self.sides.active);
-        }
         if drive != Drive::Play {
             return effects;
         }

@@ -3,11 +3,11 @@
 use netsplit_parts::Missing;
 use netsplit_sim::time::SimTime;
 
+use super::teaching::change::LessonChange;
 use super::ui::diagram::{Bounds, DiagramChange};
 use super::{Effects, Model, NoticeTone, Ui};
 use crate::parts::{ANALYSIS, CHECKERS, CONTROLS, DIALOGS, LESSONS, MAP_EDITOR};
-use crate::state::msg::{Dialog, Frame, Msg, Panel, Selection};
-use crate::state::options::Panels;
+use crate::state::msg::{Dialog, Msg, Panel, Popover, Selection};
 use crate::state::playback::{Drive, Ticked};
 use crate::state::session::{Place, end_of_micro};
 use crate::state::stage_contract::Side;
@@ -27,6 +27,10 @@ impl Model {
         let topology = self.sides.active.run().topology();
         let (runs, first_notice) = (self.runs, self.ui.next_notice);
         let speed = self.sides.active.scenario().speed;
+        // The tray covers the stage, where the result of these shows.
+        if matches!(msg, Msg::Tool(_) | Msg::Panel(_) | Msg::OpenDialog(_) | Msg::Intervene { .. }) {
+            self.ui.popover.take_if(|open| *open == Popover::Tray);
+        }
         let effects = self.apply(msg);
         if self.playback.speed == speed && self.options.speed.is_none() {
             // A lab that becomes another system, or does so by an undo, takes on its speed.
@@ -49,13 +53,13 @@ impl Model {
         if self.spot() != before {
             self.revision += 1;
         }
-        self.ui.renew_greeting(&self.sides.active);
         self.telling.look(&self.sides.active, &self.ui);
         self.follow_up(effects)
     }
 
     /// Does a little background work, and requests frames if more remains.
     pub(super) fn follow_up(&mut self, effects: Effects) -> Effects {
+        self.arrange();
         let behind = self.keep_pace(&|| false);
         if !behind && let Ok(dialogs) = DIALOGS.get() {
             (dialogs.find_parting)(self);
@@ -76,7 +80,6 @@ impl Model {
         // Between two events only the painters need to redraw, unless the timeline's scale grows.
         if after.1 != before.1 || (rests && after != before) || self.scale() != scale {
             self.revision += 1;
-            self.ui.renew_greeting(&self.sides.active);
         }
         self.telling.look(&self.sides.active, &self.ui);
         if rests {
@@ -136,14 +139,8 @@ impl Model {
             Msg::Select(selection) => self.ui.show(|ui| ui.select(selection)),
             Msg::OpenDialog(dialog) => self.open_dialog(dialog),
             Msg::CloseDialog => self.ui.show(|ui| ui.dialog = None),
-            Msg::Frame(frame) => {
-                let has_lesson = self.shown_panels().has(Panel::Lesson);
-                self.ui.show(|ui| ui.fold(frame, has_lesson))
-            }
-            Msg::ShowChosen => {
-                let chosen = self.options.panels.as_ref().and_then(Panels::first);
-                self.ui.show(|ui| ui.unfold(chosen))
-            }
+            Msg::Viewport(viewport) => self.resize(viewport),
+            Msg::ShowChosen => self.show_chosen(),
             other => (CONTROLS.get()?.apply)(self, other)?,
         })
     }
@@ -157,7 +154,7 @@ impl Model {
             | Msg::Select(_)
             | Msg::OpenDialog(_)
             | Msg::CloseDialog
-            | Msg::Frame(_)
+            | Msg::Viewport(_)
             | Msg::ShowChosen => self.apply_basic(msg)?,
             Msg::Open(fragment, origin) => self.open(&fragment, origin)?,
             Msg::OpenDocument { text, fragment } => self.open_document(&text, &fragment)?,
@@ -168,6 +165,11 @@ impl Model {
             Msg::StepBack => self.step_back(),
             Msg::NextMark => self.drive(Drive::NextMark(self.sides.active.run().step())),
             Msg::PreviousMark => self.previous_mark(),
+            Msg::PageForward if self.lesson.is_some() => (LESSONS.get()?.change)(self, LessonChange::Next)?,
+            Msg::PageBack if self.lesson.is_some() => (LESSONS.get()?.change)(self, LessonChange::Back)?,
+            Msg::PageForward => self.drive(Drive::NextTurn(self.sides.active.run().step())),
+            Msg::PageBack => self.previous_turn(),
+            Msg::Present(is_on) => self.present(is_on),
             Msg::Seek(time) => self.go(Place::At(end_of_micro(time))),
             Msg::SeekBy(nanos) => {
                 let target = SimTime(self.bound_for().0.saturating_add_signed(nanos));
@@ -279,24 +281,6 @@ impl Ui {
         // Do not interrupt a user who is reading a lesson, a script or the story of a found run.
         if selection.is_some() && !matches!(self.side, Some(Panel::Lesson | Panel::Code | Panel::Find)) {
             self.side = Some(Panel::Inspector);
-        }
-    }
-
-    /// Merges the drawer and the side panel into one sheet, or separates them again. An open lesson stays visible.
-    fn fold(&mut self, frame: Frame, has_lesson: bool) {
-        self.frame = frame;
-        if self.has_sheet() && has_lesson && self.side.is_some() {
-            self.sheet = self.sheet.or(Some(Panel::Lesson));
-        }
-        if frame == Frame::Beside {
-            self.sheet = self.sheet.or(self.side.filter(|panel| *panel == Panel::Code));
-        }
-    }
-
-    /// Opens the sheet with this panel, if it is closed. The drawer and the side panel are open initially anyway.
-    fn unfold(&mut self, chosen: Option<Panel>) {
-        if self.has_sheet() {
-            self.sheet = self.sheet.or(chosen);
         }
     }
 

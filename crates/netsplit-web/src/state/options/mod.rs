@@ -13,7 +13,8 @@
 //! | `motion` | `auto`, `reduce`, `full` |
 //! | `verdict` | `show`, `after-prediction`: claims appear once a prediction has been made |
 //! | `allowLinks` | `0`, `1`: whether an embedded page offers to open as a standalone page |
-//! | `zoom` | from 0.5 to 2: the size of text and controls |
+//! | `zoom` | from 0.5 to 2: the factor by which everything is enlarged |
+//! | `present` | `0`, `1`: only the stage, its words and the task, large enough for a projector |
 //! | `resize` | `0`, `1`: whether an embedded page reports its height to the host |
 
 pub mod choice;
@@ -57,8 +58,10 @@ pub struct Options {
     pub verdict: Verdict,
     /// Whether an embedded page offers to open as a standalone page.
     pub allow_links: bool,
-    /// The size of text and controls, in percent.
-    pub zoom: u32,
+    /// The size of everything in percent, instead of the one that suits the window.
+    pub zoom: Option<u32>,
+    /// Whether the page opens as a presentation.
+    pub present: bool,
     /// Whether an embedded page reports its height to the host.
     pub resize: bool,
     /// One message for each option that could not be parsed.
@@ -80,7 +83,8 @@ impl Default for Options {
             motion: Motion::Auto,
             verdict: Verdict::Show,
             allow_links: true,
-            zoom: 100,
+            zoom: None,
+            present: false,
             resize: false,
             warnings: Vec::new(),
         }
@@ -138,7 +142,8 @@ impl Options {
             "motion" => pick(&mut self.motion, value),
             "verdict" => pick(&mut self.verdict, value),
             "allowLinks" => pick(&mut self.allow_links, value),
-            "zoom" => take(&mut self.zoom, parse_zoom(value), word!("a number from 0.5 to 2")),
+            "zoom" => take(&mut self.zoom, parse_zoom(value).map(Some), word!("a number from 0.5 to 2")),
+            "present" => pick(&mut self.present, value),
             "resize" => pick(&mut self.resize, value),
             _ => None,
         }
@@ -213,7 +218,7 @@ mod tests {
         assert_eq!(options.shown_panels(), Panels::Only(vec![Panel::Events, Panel::Log]));
         assert!(options.locks.closes(Lock::Seed) && options.locks.of_param("R").is_some());
         assert_eq!((options.controls, options.verdict), (Controls::Basic, Verdict::AfterPrediction));
-        assert_eq!((options.allow_links, options.zoom, options.resize), (false, 150, true));
+        assert_eq!((options.allow_links, options.zoom, options.resize), (false, Some(150), true));
     }
 
     #[test]
@@ -240,6 +245,7 @@ mod tests {
             ("?verdict=hide", "verdict=hide"),
             ("?allowLinks=no", "allowLinks=no"),
             ("?zoom=3", "zoom=3"),
+            ("?present=yes", "present=yes"),
             ("?resize=2", "resize=2"),
         ] {
             let options = Options::parse(query);

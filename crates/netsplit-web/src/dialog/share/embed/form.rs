@@ -63,8 +63,8 @@ pub(in crate::dialog::share) enum Shape {
     Element,
 }
 
-/// The initial width of an iframe, which never exceeds the width of its page. The stage has an aspect ratio
-/// of 16:10, but is never so low that it hides a lab's controls. Panels below the stage add to the height.
+/// The initial width of an iframe, which never exceeds the width of its page. Each height also suits
+/// the column of a phone. Panels below the stage add to the height.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(in crate::dialog::share) enum Size {
     /// For a column.
@@ -93,8 +93,8 @@ impl Size {
     const fn pixels(self, below: bool) -> (&'static str, &'static str) {
         match (self, below) {
             (Self::Small, false) => ("480", "480"),
-            (Self::Small, true) => ("480", "640"),
-            (Self::Medium, false) => ("720", "450"),
+            (Self::Small, true) => ("480", "680"),
+            (Self::Medium, false) => ("720", "480"),
             (Self::Medium, true) => ("720", "780"),
             (Self::Large, false) => ("1080", "675"),
             (Self::Large, true) => ("1080", "920"),
@@ -167,11 +167,12 @@ impl Form {
 
     /// A width and height that fit the stage and the initially open panels.
     fn pixels(&self, place: &Place<'_>) -> (&'static str, &'static str) {
-        let chosen = PANELS.iter().filter(|(name, _)| self.panels.contains(name)).map(|(_, panel)| *panel);
-        // A lesson opens its own panel, unless other panels were chosen.
-        let lesson = self.panels.is_empty() && self.fragment(place).contains("lesson=");
-        let mut open = chosen.chain(lesson.then_some(Panel::Lesson));
-        self.size.pixels(open.any(|panel| self.size.has_below(panel)))
+        let mut chosen =
+            PANELS.iter().filter(|(name, _)| self.panels.contains(name)).map(|(_, panel)| *panel);
+        let (width, height) = self.size.pixels(chosen.any(|panel| self.size.has_below(panel)));
+        // A lesson opens its own panel, unless other panels were chosen. A phone has it above the stage.
+        let has_task = ["lesson=", "exercise="].iter().any(|item| self.fragment(place).contains(item));
+        (width, if has_task && self.panels.is_empty() { "640" } else { height })
     }
 
     /// The markup to paste into the course page.
@@ -194,7 +195,7 @@ impl Form {
             width,
             "\" height=\"",
             height,
-            "\" loading=\"lazy\" allow=\"clipboard-write\" style=\"max-width:100%;border:0\"></iframe>",
+            "\" loading=\"lazy\" allow=\"clipboard-write; fullscreen\" style=\"max-width:100%;border:0\"></iframe>",
         ]
         .concat()
     }
@@ -204,9 +205,8 @@ impl Form {
         let run = run.map(|item| attribute(item.split_once('=').unwrap_or((item, ""))));
         let options = self.options();
         let look = options.iter().map(|(name, value)| attribute((name, value)));
-        let (width, height) = self.pixels(place);
-        // By default, the element takes the height that the stage needs.
-        let higher = if (width, height) == self.size.pixels(false) { "" } else { height };
+        // The element takes the height that its content needs.
+        let (width, _) = self.pixels(place);
         [
             "<script async src=\"",
             &escaped(place.page.rsplit_once('/').map_or("", |(folder, _)| folder)),
@@ -216,8 +216,6 @@ impl Form {
             &escaped(place.title),
             "\" style=\"max-width:",
             width,
-            if higher.is_empty() { "" } else { "px;height:" },
-            higher,
             "px\"></netsplit-lab>",
         ]
         .concat()
@@ -290,15 +288,15 @@ mod tests {
             rest.split('"').next().map(str::to_owned)
         };
         let lesson = Place { moment: "#lesson=cap/2", ..PLACE };
-        assert_eq!(height(&form(), &PLACE).as_deref(), Some("450"));
-        assert_eq!(height(&form(), &lesson).as_deref(), Some("780"));
+        assert_eq!(height(&form(), &PLACE).as_deref(), Some("480"));
+        assert_eq!(height(&form(), &lesson).as_deref(), Some("640"), "a phone has the beat above the stage");
         let log = Form { panels: vec!["log"], ..form() };
         assert_eq!(height(&log, &PLACE).as_deref(), Some("780"));
         let beside = Form { panels: vec!["inspector"], size: Size::Large, ..form() };
         assert_eq!(height(&beside, &PLACE).as_deref(), Some("675"), "a wide frame has it beside the stage");
         let element = |form: Form| Form { shape: Shape::Element, ..form }.markup(&PLACE);
         assert!(element(form()).contains("style=\"max-width:720px\""));
-        assert!(element(log).contains("style=\"max-width:720px;height:780px\""));
+        assert!(element(log).contains("style=\"max-width:720px\""), "it takes the height that it needs");
     }
 
     #[test]

@@ -41,7 +41,7 @@ impl Component for Embedding {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let SharingProps { app, fragment } = ctx.props();
         let (title, start) =
-            app.read(|model| (model.session().scenario().title.clone(), model.fragment(&Default::default())));
+            app.read(|model| (model.title().to_owned(), model.fragment(&Default::default())));
         let page = address::page();
         let place = Place { page: &page, title: &title, moment: fragment, start: &start };
         let (markup, shown) = (self.form.markup(&place), self.form.address(&place));

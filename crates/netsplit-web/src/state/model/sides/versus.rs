@@ -160,8 +160,10 @@ impl Model {
         self.runs += 1;
         versus.of = if compared { self.runs } else { versus.of };
         // Each run numbers its own steps, so a seek to a step is cancelled here.
-        if matches!(self.playback.drive, Drive::NextMark(_) | Drive::Go(Place::After(_) | Place::Within(..)))
-        {
+        if matches!(
+            self.playback.drive,
+            Drive::NextMark(_) | Drive::NextTurn(_) | Drive::Go(Place::After(_) | Place::Within(..))
+        ) {
             self.playback.go(Drive::Rest);
         }
         self.telling.tell_from_here(&self.sides.active);

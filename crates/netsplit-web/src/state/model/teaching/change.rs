@@ -11,6 +11,10 @@ pub enum LessonChange {
     Open(LessonPlace),
     /// Goes to another step of this lesson.
     Step(usize),
+    /// Goes to the next beat or step, if there is one.
+    Next,
+    /// Goes to the previous beat or step, if there is one.
+    Back,
     /// Goes to another beat of this step.
     Beat(usize),
     /// Restarts this step's run as the lesson defines it.

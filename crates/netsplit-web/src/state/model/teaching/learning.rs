@@ -15,7 +15,7 @@ use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 
 use super::answers::Keys;
-use super::change::Spot;
+use super::change::{LessonChange, Spot};
 use super::goal_progress::Goals;
 use super::work::WorkingCopy;
 use crate::state::session::Session;
@@ -96,6 +96,20 @@ impl Learning {
         let beats = beats(self.shown());
         let shown = self.reached.get(&self.step).map_or(0, |beat| (beats.len() - 1).min(*beat));
         (beats, shown)
+    }
+
+    /// The way to the next beat or step; `None` at the end of the lesson.
+    pub fn next(&self) -> Option<LessonChange> {
+        let (beats, beat) = self.beats();
+        let next_step =
+            (self.step + 1 < self.lesson.steps.len()).then_some(LessonChange::Step(self.step + 1));
+        (beat + 1 < beats.len()).then_some(LessonChange::Beat(beat + 1)).or(next_step)
+    }
+
+    /// The way to the previous beat or step; `None` at the start of the lesson.
+    pub fn back(&self) -> Option<LessonChange> {
+        let previous_step = self.step.checked_sub(1).map(LessonChange::Step);
+        self.beats().1.checked_sub(1).map(LessonChange::Beat).or(previous_step)
     }
 
     /// Records the step and the beat, for the next visit.

@@ -168,6 +168,14 @@ impl Model {
             }
             LessonChange::Step(step) => self.enter(step, Origin::Inside),
             LessonChange::Beat(beat) => self.turn_to(beat),
+            LessonChange::Next | LessonChange::Back => {
+                let way = if change == LessonChange::Next { Learning::next } else { Learning::back };
+                return self
+                    .lesson
+                    .as_ref()
+                    .and_then(way)
+                    .map_or(Ok(Effects::default()), |to| self.change_lesson(to));
+            }
             LessonChange::Again => self.begin_step_again(),
             LessonChange::Choose(spot, choice) => self.choose(spot, choice),
             LessonChange::Reveal(spot) => self.reveal(spot),
@@ -204,10 +212,12 @@ impl Model {
     fn control(&mut self, control: Control) -> Effects {
         let about = self.sides.active.run().about();
         match control {
-            Control::Set(name, value) => match about.params.iter().find(|param| param.name == name) {
-                Some(param) => self.apply(Msg::Param(param.name, value)),
-                None => self.ui.refuse(&say!("this run has no parameter {name}", name)),
-            },
+            Control::Set(name, value) => {
+                match about.params.iter().find(|param| param.name.eq_ignore_ascii_case(&name)) {
+                    Some(param) => self.apply(Msg::Param(param.name, value)),
+                    None => self.ui.refuse(&say!("this run has no parameter {name}", name)),
+                }
+            }
             Control::Flaw(name, on) => match about.flaws.iter().find(|flaw| flaw.name == name) {
                 Some(flaw) => self.apply(Msg::Flaw(flaw.name, on)),
                 None => self.ui.refuse(&say!("this run has no flaw {name}", name)),

@@ -68,7 +68,7 @@ pub struct Bounds {
     pub known: SimTime,
     /// The end of the run.
     pub until: SimTime,
-    /// The scenario's opening speed.
+    /// The speed that decides how much time is shown at first.
     pub speed: Speed,
     /// Whether the screen is narrow.
     pub narrow: bool,
@@ -83,7 +83,8 @@ impl Bounds {
             cursor: run.now(),
             known: run.known().time,
             until: run.until(),
-            speed: session.scenario().speed,
+            // A lab's clients are never idle, so as long a stretch of it would be a tangle of arrows.
+            speed: Speed(session.scenario().speed.0 / if run.extension().pacing.is_some() { 5 } else { 1 }),
             narrow: model.ui().has_sheet(),
         }
     }

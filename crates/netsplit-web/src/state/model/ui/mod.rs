@@ -11,15 +11,19 @@ use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_sim::time::SimTime;
 use netsplit_view::metrics::answers::Question;
 use netsplit_view::panels::why::WhyAnswer;
+use netsplit_view::text::source_link;
 use netsplit_view::timeline::Window;
 
 use self::diagram::Diagram;
 use self::history_view::HistoryViewState;
 use super::map_editing::MapEditing;
 use super::{Notice, Prediction};
+use crate::browser::language;
 use crate::state::lab::Series;
+use crate::state::layout::Viewport;
 use crate::state::msg::{Choices, Dialog, Frame, Msg, Panel, Popover, Selection, Tool};
 use crate::state::options::Theme;
+use crate::state::session::Session;
 
 /// A script that cannot run yet; the last valid one keeps running.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,8 +39,10 @@ pub struct Draft {
 pub struct Ui {
     /// The current selection.
     pub selection: Option<Selection>,
-    /// What to look at in the scenario that was opened. Any notice goes first.
-    pub summary: Option<Notice>,
+    /// What to look at in the scenario that was opened.
+    pub summary: Option<String>,
+    /// Whether the user has come without a link, and has not opened anything since.
+    pub greets: bool,
     /// The moment at which the run was opened.
     pub opened_at: SimTime,
     /// The selected tool.
@@ -49,7 +55,11 @@ pub struct Ui {
     pub side: Option<Panel>,
     /// The panel in the sheet; `None` if closed.
     pub sheet: Option<Panel>,
-    /// Where the panels stand.
+    /// The window.
+    pub viewport: Viewport,
+    /// Whether the page is a presentation.
+    pub is_presenting: bool,
+    /// Where the panels stand. It follows the layout after each message.
     pub frame: Frame,
     /// The open popover.
     pub popover: Option<Popover>,
@@ -93,12 +103,15 @@ impl Default for Ui {
         Self {
             selection: None,
             summary: None,
+            greets: false,
             opened_at: SimTime::ZERO,
             tool: Tool::default(),
             dialog: None,
             drawer: Some(Panel::Log),
             side: Some(Panel::Inspector),
             sheet: None,
+            viewport: Viewport::new(1_440.0, 900.0),
+            is_presenting: false,
             frame: Frame::default(),
             popover: None,
             zoom: None,
@@ -138,6 +151,12 @@ impl Ui {
         self.choices.fills && if self.has_sheet() { self.sheet.is_some() } else { self.drawer.is_some() }
     }
 
+    /// Begins with the scenario's summary, if it has one.
+    pub(super) fn introduce(&mut self, session: &Session) {
+        let (text, _) = source_link::split(language::of_document(&session.scenario().summary));
+        self.summary = (!text.is_empty()).then(|| text.to_owned());
+    }
+
     /// Discards state tied to steps of the previously active run. A selected node exists in the other run
     /// too, so it stays selected.
     pub(super) fn forget_steps(&mut self) {
@@ -153,7 +172,7 @@ impl Ui {
     pub(super) fn forget_run(&mut self, record: &RunRecord) {
         self.selection = None;
         self.dialog = None;
-        self.summary = None;
+        (self.summary, self.greets) = (None, false);
         self.zoom = None;
         self.line = None;
         self.draft = None;

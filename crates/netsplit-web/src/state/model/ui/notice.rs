@@ -1,13 +1,9 @@
 //! Notices: one sentence about an error or discarded work, with possible actions.
 
-use netsplit_view::text::first_look::first_look;
-use netsplit_view::text::source_link;
 use netsplit_words::say;
 
-use crate::browser::language;
 use crate::state::model::Ui;
 use crate::state::options::Options;
-use crate::state::session::Session;
 
 /// A message at the top of the page.
 #[derive(Clone, Debug, PartialEq)]
@@ -48,21 +44,16 @@ pub enum Offer {
     Gallery,
     /// Reload to switch to a new version of the page.
     Renew,
-    /// Open the first lesson.
-    FirstLesson,
 }
-
-/// The actions of the greeting for new users; they also identify that notice.
-const FIRST_STEPS: &[Offer] = &[Offer::FirstLesson];
 
 /// Maximum number of notices kept; the oldest are evicted.
 const MOST_NOTICES: usize = 3;
 
 impl Ui {
     /// The one notice that is shown: the newest, since it answers the user's last action. Dismissing it reveals
-    /// the previous one. The greeting comes last, so that it never hides an error in the address.
+    /// the previous one.
     pub fn shown_notice(&self) -> Option<&Notice> {
-        self.notices.iter().max_by_key(|notice| (notice.offers != FIRST_STEPS, notice.id))
+        self.notices.last()
     }
 
     /// Shows a notice, replacing any with the same text.
@@ -127,38 +118,7 @@ impl Ui {
         });
     }
 
-    /// Tells a user who arrived without a link what to look at.
-    pub(crate) fn greet(&mut self, session: &Session) {
-        self.notify(NoticeTone::Told, first_look(session.run()), FIRST_STEPS);
-    }
-
-    /// Shows the scenario's summary, if it has one.
-    pub(crate) fn introduce(&mut self, session: &Session) {
-        let (text, _) = source_link::split(language::of_document(&session.scenario().summary));
-        let notice = || Notice {
-            id: u32::MAX,
-            tone: NoticeTone::Told,
-            text: text.to_owned(),
-            offers: &[],
-            link: None,
-        };
-        self.summary = (!text.is_empty()).then(notice);
-    }
-
     pub(crate) fn dismiss(&mut self, id: u32) {
         self.notices.retain(|notice| notice.id != id);
-        self.summary.take_if(|summary| summary.id == id);
-    }
-
-    /// Whether a new user is still being greeted.
-    pub(crate) fn greets(&self) -> bool {
-        self.notices.iter().any(|notice| notice.offers == FIRST_STEPS)
-    }
-
-    /// Keeps the greeting up to date while it is shown.
-    pub(crate) fn renew_greeting(&mut self, session: &Session) {
-        if let Some(greeting) = self.notices.iter_mut().find(|notice| notice.offers == FIRST_STEPS) {
-            greeting.text = first_look(session.run());
-        }
     }
 }

@@ -1,0 +1,80 @@
+//! The table from which `www/boot/stage_box.js` knows where a lab's cluster will be drawn, before the module has loaded.
+//! `cargo xtask accept` regenerates it.
+
+use expect_test::expect_file;
+use serde_json::json;
+
+use crate::state::layout::{FullScreen, Layout, Viewport, usual_window};
+use crate::state::model::{Model, cold_start};
+use crate::state::msg::Msg;
+use crate::state::options::Options;
+
+/// The least height, then the box's distances from the left, top, right and bottom.
+type Row = [u32; 5];
+/// The least width, and its rows.
+type Column = (u32, Vec<Row>);
+
+const KINDS: [(&str, &str); 2] = [("page", ""), ("embed", "?embed=1")];
+/// Any smaller window gets the box of the smallest.
+const SMALLEST: (u32, u32) = (300, 240);
+/// The layout is the same in all larger windows.
+const LARGEST: (u32, u32) = (1_400, 880);
+
+fn viewport(width: u32, height: u32, is_coarse: bool) -> Viewport {
+    Viewport { is_coarse, full_screen: FullScreen::Allowed, ..Viewport::new(width.into(), height.into()) }
+}
+
+fn distances(layout: &Layout) -> [f64; 4] {
+    let drawing = layout.drawing();
+    let (right, bottom) = (drawing.x + drawing.width, drawing.y + drawing.height);
+    [drawing.x, drawing.y, layout.width - right, layout.height - bottom]
+}
+
+fn columns(model: &Model, is_coarse: bool) -> Vec<Column> {
+    let (options, content) = (Options { zoom: Some(100), ..model.options().clone() }, model.content());
+    let column = |width| {
+        let row = |height| {
+            let layout = Layout::new(viewport(width, height, is_coarse), &options, content);
+            let [left, top, right, bottom] = distances(&layout).map(|it| it.round() as u32);
+            [height, left, top, right, bottom]
+        };
+        let mut rows = Vec::from_iter((SMALLEST.1..=LARGEST.1).map(row));
+        rows.dedup_by(|later, earlier| later[1..] == earlier[1..]);
+        (width, rows)
+    };
+    let mut columns = Vec::from_iter((SMALLEST.0..=LARGEST.0).map(column));
+    columns.dedup_by(|later, earlier| later.1 == earlier.1);
+    columns
+}
+
+/// Looks a window up as the script does.
+fn looked_up(columns: &[Column], layout: &Layout) -> [f64; 4] {
+    let (_, rows) =
+        columns.iter().rfind(|(least, _)| f64::from(*least) <= layout.width).expect("it is wide enough");
+    let [_, distances @ ..] =
+        rows.iter().rfind(|row| f64::from(row[0]) <= layout.height).expect("it is high enough");
+    distances.map(f64::from)
+}
+
+#[test]
+fn the_table_has_the_box_of_a_lab_in_any_window() {
+    let mut table = serde_json::Map::new();
+    for (kind, query) in KINDS {
+        let mut model = cold_start("", Options::parse(query), false);
+        let [fine, coarse] = [false, true].map(|is_coarse| columns(&model, is_coarse));
+        for (width, height) in
+            (320..4_000).step_by(157).flat_map(|it| (250..2_200).step_by(83).map(move |h| (it, h)))
+        {
+            for (columns, is_coarse) in [(&fine, false), (&coarse, true)] {
+                model.update(Msg::Viewport(viewport(width, height, is_coarse)));
+                let layout = model.layout();
+                let mut pairs = looked_up(columns, &layout).into_iter().zip(distances(&layout));
+                assert!(pairs.all(|(found, real)| (found - real).abs() < 0.5), "{kind}: {layout:?}");
+            }
+        }
+        let (width, height) = usual_window(model.options(), false);
+        table.insert(kind.to_owned(), json!({ "usual": [width, height], "fine": fine, "coarse": coarse }));
+    }
+    let element = format!("<div id=\"stage-boxes\" hidden>{}</div>\n", json!(table));
+    expect_file!["../../../../www/boot/stage_boxes.html"].assert_eq(&element);
+}

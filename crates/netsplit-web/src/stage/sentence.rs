@@ -1,0 +1,130 @@
+//! Chooses the stage's one sentence, and keeps it long enough to be read.
+//!
+//! A lab explains its situation, and any other scenario begins with its summary. Single events are narrated once
+//! neither has anything to say, and whenever the reader pauses or steps.
+
+use netsplit_sim::time::SimDuration;
+use netsplit_view::text::narrator::Narrator;
+use netsplit_view::text::sentence::Headline;
+use netsplit_words::say;
+
+use crate::parts::CONTROLS;
+use crate::state::model::Model;
+use crate::state::stage_contract::Side;
+
+/// How long a sentence stays while the run plays, in milliseconds of real time.
+pub const READING_MS: f64 = 2_500.0;
+/// A planned fault replaces a sentence after this time, so that the words follow the picture.
+const GLANCE_MS: f64 = 1_000.0;
+/// How long a summary stays for each of its letters.
+const LETTER_MS: f64 = 60.0;
+
+/// The sentence above the drawing.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Sentence {
+    /// What to try, or what has come of it.
+    Situation(String),
+    /// A wall shows nothing, and a button offers a better one.
+    BetterWall(String),
+    /// It changes every second.
+    Countdown(String),
+    /// What a scenario is about.
+    Summary(String),
+    /// One event.
+    Event(Headline),
+}
+
+impl Sentence {
+    /// Its words.
+    pub fn text(&self) -> &str {
+        match self {
+            Self::Situation(text) | Self::BetterWall(text) | Self::Countdown(text) | Self::Summary(text) => {
+                text
+            }
+            Self::Event(headline) => &headline.text,
+        }
+    }
+}
+
+/// Remembers the sentence of one stage.
+#[derive(Default)]
+pub struct SentenceChooser {
+    narrator: Narrator,
+    shown: Option<Shown>,
+}
+
+struct Shown {
+    sentence: Sentence,
+    /// The playing time at which it appeared.
+    since: f64,
+    /// The run, and the length of its fault schedule. Either changes only when the user acts.
+    edits: (u64, usize),
+    /// How many entries of the schedule had been applied.
+    applied: usize,
+}
+
+impl SentenceChooser {
+    /// The sentence at the cursor.
+    pub fn choose(&mut self, model: &Model, side: Side) -> Sentence {
+        let (session, played) = (model.sides().side(side), model.playback().played_ms());
+        let (edits, applied) = ((model.runs(), session.record().script.len()), session.run().applied());
+        let before = self.shown.take().filter(|shown| shown.edits == edits && model.playback().playing());
+        let is_unread = |shown: &Shown| {
+            let time = if shown.applied == applied { READING_MS } else { GLANCE_MS };
+            played - shown.since < time && !matches!(shown.sentence, Sentence::Countdown(_))
+        };
+        let shown = match before {
+            Some(shown) if is_unread(&shown) => shown,
+            before => {
+                let sentence = self.current(model, side, before.is_some());
+                let since = before.filter(|shown| shown.sentence == sentence).map_or(played, |it| it.since);
+                Shown { sentence, since, edits, applied }
+            }
+        };
+        self.shown.insert(shown).sentence.clone()
+    }
+
+    fn current(&mut self, model: &Model, side: Side, has_played_on: bool) -> Sentence {
+        // Asked in any case, so that it knows which events are new.
+        let event =
+            self.narrator.headline(model.sides().side(side).run(), has_played_on.then_some(SimDuration(0)));
+        let of_lab = || CONTROLS.get().ok().and_then(|controls| (controls.lab_sentence)(model, side));
+        of_lab()
+            .or_else(|| invitation(model))
+            .or_else(|| summary(model))
+            .or(event.map(Sentence::Event))
+            .unwrap_or_else(|| Sentence::Situation(nothing_yet(model).to_owned()))
+    }
+}
+
+/// Whether the reader is watching the run as a whole, and has not stopped it to look at one event.
+pub(super) fn is_watched(model: &Model) -> bool {
+    model.playback().playing() || model.is_at_opening()
+}
+
+fn invitation(model: &Model) -> Option<Sentence> {
+    model.lab().filter(|_| model.offers_tools() && is_watched(model))?;
+    let text = match (model.session().run().applied(), model.ui().viewport.is_coarse) {
+        (0, true) => {
+            say!("These servers store the same data. Tap or drag the wall: who still gets an answer?")
+        }
+        (0, false) => {
+            say!("These servers store the same data. Drag the wall between them: who still gets an answer?")
+        }
+        _ => return None,
+    };
+    Some(Sentence::Situation(text.to_owned()))
+}
+
+fn summary(model: &Model) -> Option<Sentence> {
+    let text = model.ui().summary.as_ref().filter(|_| is_watched(model) && !model.sides().can_undo())?;
+    (model.playback().played_ms() < text.len() as f64 * LETTER_MS).then(|| Sentence::Summary(text.clone()))
+}
+
+fn nothing_yet(model: &Model) -> &'static str {
+    if model.options().embed && model.lesson().is_none() && !model.playback().playing() {
+        say!("Press play to start the run.")
+    } else {
+        say!("No notable event yet.")
+    }
+}

@@ -1,0 +1,109 @@
+//! What a layout depends on, besides the options: the window, and what is open in it.
+
+use crate::state::msg::Panel;
+
+/// The window or frame that shows the page.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Viewport {
+    /// The width in CSS pixels.
+    pub width: f64,
+    /// The height in CSS pixels.
+    pub height: f64,
+    /// Whether the main pointer is a finger.
+    pub is_coarse: bool,
+    /// Whether it is inside another page.
+    pub is_framed: bool,
+    /// Whether it may fill the screen, or does.
+    pub full_screen: FullScreen,
+}
+
+impl Viewport {
+    /// A window of its own, with a mouse.
+    pub const fn new(width: f64, height: f64) -> Self {
+        Self { width, height, is_coarse: false, is_framed: false, full_screen: FullScreen::Denied }
+    }
+}
+
+/// Whether a page may fill the screen, or does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FullScreen {
+    /// The browser or the host does not allow it.
+    Denied,
+    /// It may.
+    Allowed,
+    /// It does.
+    On,
+}
+
+/// What the reader is here to do.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Task {
+    /// Watch a run.
+    #[default]
+    Watch,
+    /// Use the control of a lab.
+    Lab,
+    /// Read a beat of a lesson.
+    Read,
+    /// Answer a beat's prediction or question, or meet its goal.
+    Answer,
+    /// Write the code of an exercise.
+    Code,
+}
+
+impl Task {
+    /// The panel that holds the task.
+    pub const fn panel(self) -> Option<Panel> {
+        match self {
+            Self::Watch | Self::Lab => None,
+            Self::Read | Self::Answer => Some(Panel::Lesson),
+            Self::Code => Some(Panel::Code),
+        }
+    }
+
+    pub(super) const fn is_in_panel(self) -> bool {
+        self.panel().is_some()
+    }
+}
+
+/// What is open.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Content {
+    /// What the reader is here to do.
+    pub task: Task,
+    /// Whether the page is a presentation.
+    pub is_presenting: bool,
+    /// Whether two runs are compared.
+    pub is_comparing: bool,
+    /// Whether the run is a service map, whose stage has buttons of its own.
+    pub is_map: bool,
+    /// Whether the first sentence is a scenario's summary, which is longer than the others.
+    pub has_summary: bool,
+    /// Whether a lesson withholds the verdicts until a prediction is made.
+    pub hides_verdicts: bool,
+    /// Whether any panel other than the task's is available.
+    pub has_tabs: bool,
+    /// Whether any panel of the drawer is available.
+    pub has_drawer: bool,
+    /// Whether the drawer is open, where there is one.
+    pub is_drawer_open: bool,
+    /// The height that the user has given the drawer.
+    pub drawer_height: Option<i32>,
+    /// The open side panel, where there is one.
+    pub side: Option<Panel>,
+    /// The panel in the sheet, where there is one.
+    pub sheet: Option<Panel>,
+    /// Whether the form of the map editor is open.
+    pub edits_map: bool,
+    /// Whether the lesson editor is open.
+    pub edits_lesson: bool,
+    /// Whether a panel takes the place of the stage.
+    pub fills_page: bool,
+}
+
+impl Content {
+    /// Whether an author's tools decide what the panels show, rather than the task.
+    pub(super) const fn is_editing(self) -> bool {
+        self.edits_map || self.edits_lesson || self.fills_page
+    }
+}

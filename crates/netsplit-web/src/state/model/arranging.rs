@@ -1,0 +1,108 @@
+//! The layout of what is open, and presenting it.
+
+use netsplit_scenarios::lesson::Block;
+
+use super::teaching::learning::Learning;
+use super::{Effects, Model};
+use crate::state::layout::{Content, FullScreen, Layout, Part, Task, Viewport};
+use crate::state::msg::{Frame, Panel, Popover};
+use crate::state::options::panels::{PANELS, Panels, is_below};
+
+impl Model {
+    /// What the page shows in its window, and where.
+    pub fn layout(&self) -> Layout {
+        Layout::new(self.ui.viewport, &self.options, self.content())
+    }
+
+    /// What the reader is here to do, as far as the options allow its panel.
+    pub fn task(&self) -> Task {
+        let task = match &self.lesson {
+            Some(learning) if asks(learning) => Task::Answer,
+            Some(_) => Task::Read,
+            None if self.sides.exercise().is_some() => Task::Code,
+            None => Task::Watch,
+        };
+        match task.panel().filter(|panel| self.shown_panels().has(*panel)) {
+            Some(_) => task,
+            None if self.lab().is_some() => Task::Lab,
+            None => Task::Watch,
+        }
+    }
+
+    pub(crate) fn content(&self) -> Content {
+        let (ui, panels, task) = (&self.ui, self.shown_panels(), self.task());
+        let open = |panel: Option<Panel>| panel.filter(|panel| panels.has(*panel));
+        let available = || PANELS.iter().map(|(_, panel)| *panel).filter(|panel| panels.has(*panel));
+        Content {
+            task,
+            is_presenting: ui.is_presenting,
+            is_comparing: self.sides.versus.is_some(),
+            is_map: self.sides.active.run().graph().is_some(),
+            has_summary: ui.summary.is_some(),
+            hides_verdicts: self.lesson.is_some() && self.keeps_verdict(),
+            has_tabs: available().any(|panel| Some(panel) != task.panel()),
+            has_drawer: available().any(is_below),
+            is_drawer_open: open(ui.drawer).is_some(),
+            drawer_height: ui.choices.height,
+            side: open(ui.side),
+            sheet: open(ui.sheet),
+            edits_map: ui.map_editing.is_some(),
+            edits_lesson: self.lesson_draft.is_some(),
+            fills_page: ui.fills_page(),
+        }
+    }
+
+    pub(super) fn resize(&mut self, viewport: Viewport) -> Effects {
+        // Browsers keep Esc to themselves in full screen, so this is how the page learns of it.
+        if self.ui.viewport.full_screen == FullScreen::On && viewport.full_screen != FullScreen::On {
+            self.ui.is_presenting &= self.options.present;
+        }
+        self.ui.viewport = viewport;
+        Effects::default()
+    }
+
+    /// Opens the first panel that the URL names, unless it would cost the stage its timeline. The drawer and the side
+    /// panel are open initially anyway.
+    pub(super) fn show_chosen(&mut self) -> Effects {
+        let sheet = self.ui.sheet.or(self.options.panels.as_ref().and_then(Panels::first));
+        let with_it = Layout::new(self.ui.viewport, &self.options, Content { sheet, ..self.content() });
+        if self.ui.has_sheet() && with_it.shows(Part::Timeline) && !self.ui.is_presenting {
+            self.ui.sheet = sheet;
+        }
+        Effects::default()
+    }
+
+    pub(super) fn present(&mut self, is_on: bool) -> Effects {
+        (self.ui.is_presenting, self.ui.popover) = (is_on, None);
+        if is_on {
+            (self.ui.sheet, self.ui.choices.fills) = (self.task().panel(), false);
+        }
+        Effects::default()
+    }
+
+    /// Moves the panels to where the layout has room for them. The task stays in view.
+    pub(super) fn arrange(&mut self) {
+        let (before, task) = (self.ui.frame, self.task().panel());
+        let layout = self.layout();
+        let ui = &mut self.ui;
+        ui.frame = layout.frame;
+        ui.popover.take_if(|open| *open == Popover::Tray && !layout.buttons.tray);
+        match ui.frame {
+            Frame::Roomy if before != Frame::Roomy && ui.sheet == task => ui.side = task.or(ui.side),
+            Frame::Roomy => {}
+            _ if layout.is_task_first => ui.sheet = ui.sheet.or(task),
+            _ if before != Frame::Roomy || ui.is_presenting => {}
+            Frame::Stacked => ui.sheet = ui.sheet.or(ui.side.and(task)),
+            Frame::Beside => {
+                ui.sheet = ui.sheet.or(ui.side.and(task)).or(ui.side.filter(|panel| *panel == Panel::Code));
+            }
+        }
+    }
+}
+
+/// Whether the beat that is shown waits for the reader.
+fn asks(learning: &Learning) -> bool {
+    let (beats, shown) = learning.beats();
+    let blocks = &learning.shown().body[beats[shown].blocks.clone()];
+    blocks.iter().any(|block| matches!(block, Block::Predict(_) | Block::Goal(_) | Block::Question(_)))
+}

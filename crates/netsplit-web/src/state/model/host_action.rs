@@ -1,0 +1,82 @@
+//! A lesson's `do:` action, performed for the text of a host page.
+
+use netsplit_scenarios::gallery::labs::{self, LabControl};
+use netsplit_scenarios::lesson::Control;
+use netsplit_scenarios::lesson::action::LessonAction;
+use netsplit_sim::describe::ParamValue;
+use netsplit_words::say;
+
+use super::teaching::change::LessonChange;
+use super::{Effects, Model, Offer};
+use crate::state::lab::Setting;
+use crate::state::msg::Msg;
+use crate::state::options::{Lock, PANELS};
+
+impl Model {
+    /// Performs an action such as `cut:n1|n2,n3`. The error says why it cannot be read, or why it was refused.
+    pub(crate) fn act_for_host(&mut self, action: &str) -> Result<Effects, String> {
+        let control = Control::parse(action.strip_prefix("do:").unwrap_or(action));
+        let msg = self.message_for(control.map_err(|error| error.to_string())?)?;
+        let first_notice = self.ui.next_notice;
+        let effects = self.update(msg);
+        // The article has said what happens, so an offer to undo it would only take room from the stage.
+        self.ui.notices.retain(|notice| notice.id < first_notice || !notice.offers.contains(&Offer::Undo));
+        match self.ui.notices.last().filter(|notice| notice.id >= first_notice && !effects.link) {
+            Some(refusal) => Err(refusal.text.clone()),
+            None => Ok(effects),
+        }
+    }
+
+    fn message_for(&self, control: Control) -> Result<Msg, String> {
+        match &control {
+            Control::Reset if self.lesson.is_none() => return Ok(Msg::Reset),
+            Control::Set(name, value) => {
+                if let Some(setting) = self.lab_setting(name, value) {
+                    return Ok(Msg::Lab(setting));
+                }
+            }
+            Control::Select(node) if !self.sides.active.run().topology().contains(*node) => {
+                return Err(say!("{node} is not in this run.", node));
+            }
+            Control::Show(name)
+                if !PANELS.iter().any(|(known, panel)| known == name && self.shown_panels().has(*panel)) =>
+            {
+                return Err(say!("This page has no panel {name}. Add it to the option panels.", name));
+            }
+            // Without a wall it would do nothing, and so never meet the lock.
+            Control::Do(LessonAction::Heal) => {
+                if let Some(reason) = self.closed(Lock::Faults) {
+                    return Err(reason.to_owned());
+                }
+            }
+            _ => {}
+        }
+        Ok(Msg::Lesson(LessonChange::Do(control)))
+    }
+
+    /// A parameter of the lab's control changes as it does there, at the same moment of the run.
+    fn lab_setting(&self, name: &str, value: &ParamValue) -> Option<Setting> {
+        let scenario = self.sides.active.scenario();
+        match (self.lab()?.control, value) {
+            (LabControl::Design, ParamValue::Name(design)) if name == "design" => {
+                ["cp", "ap"].into_iter().find(|known| known == design).map(Setting::Design)
+            }
+            (LabControl::Replicas, ParamValue::Number(count)) if !labs::is_real(scenario) => {
+                let number = |param: &str| match scenario.params.get(param) {
+                    _ if param.eq_ignore_ascii_case(name) => u16::try_from(*count).ok(),
+                    Some(ParamValue::Number(count)) => u16::try_from(*count).ok(),
+                    _ => None,
+                };
+                let (n, is_n) = (number("n")?, name.eq_ignore_ascii_case("n"));
+                let allowed = if is_n { 2..=Setting::MOST_SERVERS } else { 1..=n };
+                let is_known = ["n", "r", "w"].iter().any(|param| param.eq_ignore_ascii_case(name));
+                (is_known && allowed.contains(&u16::try_from(*count).ok()?)).then_some(Setting::Replicas([
+                    n,
+                    number("r")?,
+                    number("w")?,
+                ]))
+            }
+            _ => None,
+        }
+    }
+}

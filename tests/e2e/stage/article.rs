@@ -1,0 +1,105 @@
+//! A lab as a figure in an article on a phone, with real touch events.
+
+use serde_json::json;
+
+use crate::harness::{Host, Page, Spot, dist, tell};
+
+const FRAME: &str = "document.querySelector('netsplit-lab').frame";
+const SENTENCE: &str = "document.querySelector('.stage-say').textContent";
+
+/// Opens an article with one lab, and enters its frame.
+async fn article(page: &Page, scenario: &str) {
+    let html = format!(
+        "<!doctype html><html lang=en><meta charset=utf-8><meta name=viewport content='width=device-width'>\
+         <title>An article</title><script src=embed.js></script><body style='margin: 16px; height: 4000px'>\
+         <h1>An article</h1><netsplit-lab scenario={scenario}></netsplit-lab>"
+    );
+    let site = Host::new().with_folder(&dist()).with_page("/article.html", html).open("127.0.0.1");
+    page.use_a_finger(375, 667).await;
+    page.visit(&format!("{site}article.html")).await;
+    let height = "document.querySelector('netsplit-lab').offsetHeight";
+    let reserved = page.look(height).await;
+    page.until(
+        "the lab is there",
+        "document.querySelector('netsplit-lab').shadowRoot.querySelector('.live')",
+    )
+    .await;
+    assert_eq!(page.at_rest(height).await, reserved, "the article does not jump");
+    page.enter(FRAME).await;
+    page.until("the lab is complete", "all('.outcome').length > 1 && all('.lab')[0] && field(/^Time$/)")
+        .await;
+}
+
+/// Swipes upwards from a spot of the frame, and returns how far the article has scrolled. Then scrolls back.
+async fn swipe(page: &Page, from: Spot) -> f64 {
+    page.touch(from, Spot { y: from.y - 70.0, ..from }).await;
+    page.leave().await;
+    let scrolled = page.at_rest("[scrollY]").await[0].as_f64().expect("it is a number");
+    page.script("scrollTo(0, 0);").await;
+    page.enter(FRAME).await;
+    scrolled
+}
+
+#[tokio::test]
+async fn a_swipe_scrolls_the_article_unless_it_drags_something() {
+    tell("article-swipes", async |story| {
+        let page = story.cold().await;
+        article(&page, "raft/lab").await;
+        let before = page.moment().await;
+        let places =
+            ["middle('.stage-svg')", "middle('.stage-say')", "middle('.track')", "middle('.log-cell')"];
+        for place in places {
+            assert!(swipe(&page, Spot::of(&page.look(place).await)).await > 30.0, "{place}");
+        }
+        assert_eq!((page.moment().await, page.look("walls().length").await), (before, json!(0)));
+
+        let server = page.person("n4").await.at;
+        assert!(swipe(&page, server).await == 0.0 && page.person("n4").await.at.y < server.y - 50.0);
+
+        page.tap("button(/^More controls$/)").await;
+        page.tap("button(/^wall$/)").await;
+        let middle = Spot::of(&page.look("middle('.stage-svg')").await);
+        assert_eq!(swipe(&page, Spot { x: middle.x + 30.0, y: middle.y + 40.0 }).await, 0.0);
+        page.until("the chosen tool has drawn a wall", "walls().length === 1").await;
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn in_each_lab_a_finger_drops_the_wall_uses_the_control_and_removes_the_wall() {
+    tell("article-labs", async |story| {
+        let page = story.cold().await;
+        for (scenario, control, effect) in [
+            ("register/lab-cp", "button(/^AP$/)", "/stale one/"),
+            ("quorum-replication/lab-nrw", "field(/^R$/)", "/stale value/"),
+            ("raft/lab", "field(/^Servers$/)", "/of 4 servers|No side|same side|cut off/"),
+        ] {
+            article(&page, scenario).await;
+            page.until("it says what to try", &format!("/Tap or drag the wall/.test({SENTENCE})")).await;
+            let wall = page.spot("document.querySelector('.invitation')").await;
+            let between = page.person("n1").await.at.towards(page.person("n2").await.at, 0.45);
+            page.touch(wall, Spot { y: between.y + 30.0, ..between }).await;
+            page.until("it says what the wall has caused", &format!("/too few/.test({SENTENCE})")).await;
+            assert_eq!(page.look("small_targets(44)").await, json!([]), "{scenario}");
+
+            page.tap(control).await;
+            if control.starts_with("field") {
+                // The list of a phone is the system's own, and out of a test's reach.
+                page.keys(&["ArrowUp", "Enter"]).await;
+            }
+            page.until("the setting has had its effect", &format!("{effect}.test({SENTENCE})")).await;
+            page.picture(&format!("article-{}", scenario.replace('/', "-"))).await;
+
+            page.tap("document.querySelector('.wall-remove')").await;
+            page.until("the wall waits again", "walls().length === 0 && all('.invitation')[0]").await;
+            page.tap("document.querySelector('.invitation')").await;
+            page.until("a tap raises it", "walls().length === 1").await;
+            page.tap("grip('node:n1')").await;
+            page.until("the menu is short", "all('.menu-item').length === 4").await;
+            page.tap("button(/^More…$/)").await;
+            page.until("the rest is one tap away", "all('.menu-item').length > 10").await;
+            page.leave().await;
+        }
+    })
+    .await;
+}

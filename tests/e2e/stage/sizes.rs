@@ -1,0 +1,120 @@
+//! The page as the style sheets draw it, in frames of many sizes. Native tests check the layout's decisions.
+
+use netsplit_scenarios::exercise::{Exercise, shipped};
+use netsplit_seeds::combinations;
+use serde_json::json;
+
+use crate::harness::{Host, dist, tell};
+
+const LABS: [&str; 3] = ["register/lab-cp", "quorum-replication/lab-cassandra", "raft/lab"];
+const SIZES: [(u32, u32); 7] =
+    [(320, 400), (375, 553), (480, 480), (640, 340), (844, 390), (700, 450), (900, 562)];
+
+/// What a lab needs and a finger cannot reach, and words that are cut off.
+const MISSING: &str = "[
+  ...['.invitation', '.lab button, .lab select', '.outcome', '.play', '.node-face']
+    .filter((selector) => !all(selector)[0] || !all(selector).every(spot)),
+  ...all('.stage-say p, .outcome b').filter((text) => text.scrollHeight > text.clientHeight + 2).map(nameOf),
+  ...small_targets(44), ...overflowing()]";
+
+#[tokio::test]
+async fn a_lab_is_whole_and_within_a_fingers_reach_in_any_frame() {
+    tell("sizes-labs", async |story| {
+        let page = story.cold().await;
+        let mut complaints = Vec::new();
+        for (query, lab) in combinations(["embed=1&lang=de", "play=0", "embed=1"], &LABS) {
+            page.use_a_finger(320, 400).await;
+            page.go(&format!("?{query}#scenario={lab}")).await;
+            page.until("the lab is complete", "all('.outcome').length > 1 && all('.lab')[0]").await;
+            for (width, height) in SIZES {
+                page.resize(width, height).await;
+                page.until("it has its size", &format!("all('.app')[0].offsetHeight === {height}")).await;
+                let missing = page.at_rest(MISSING).await;
+                if missing != json!([]) {
+                    complaints.push(format!("{lab}, {query}, {width} × {height}: {missing}"));
+                }
+            }
+        }
+        assert!(complaints.is_empty(), "{complaints:#?}");
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn the_top_of_a_platforms_frame_has_the_task_and_its_next_action() {
+    const ABOVE_FOLD: &str =
+        "(element) => Boolean(spot(element)) && element.getBoundingClientRect().bottom <= 400";
+    tell("sizes-platform", async |story| {
+        let page = story.fresh().await;
+        page.resize(714, 666).await;
+        page.go("?embed=1&scorm=1#lesson=first-cut/2").await;
+        while page
+            .until("a beat is there", "[Boolean(all('.predict')[0]), all('.lesson-beat')[0].textContent]")
+            .await[0]
+            == false
+        {
+            assert_eq!(
+                page.look(&format!("[button(/^Next$/), all('.lesson-beat p')[0]].every({ABOVE_FOLD})")).await,
+                true
+            );
+            page.click("button(/^Next$/)").await;
+        }
+        assert_eq!(
+            page.look(&format!("[button(/^Run it$/), ...all('.choice, .node-face')].every({ABOVE_FOLD})"))
+                .await,
+            true
+        );
+
+        let exercise = Exercise::from_json(shipped::document("lamports-clock").expect("it is shipped"))
+            .expect("it opens");
+        page.go(&format!("?embed=1&scorm=1{}", exercise.fragment())).await;
+        page.until(
+            "the task comes first",
+            &format!("all('.exercise-task')[0] && ({ABOVE_FOLD})(all('.exercise-task')[0])"),
+        )
+        .await;
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn the_shell_knows_the_box_of_the_cluster_before_the_module_has_loaded() {
+    const SHELL: &str = "all('.shell-picture').map((it) => it.getBoundingClientRect()).map(({ x, y, width, height }) => [x, y, width, height])[0]";
+    const STAGE: &str = "((head, foot) => [head.x, head.bottom + 10 * head.width / all('.stage')[0].offsetWidth, head.width, foot.top])
+        (...all('.stage-head, .stage-foot').map((row) => row.getBoundingClientRect()))";
+    tell("sizes-shell", async |story| {
+        let (waiting, page) = (story.cold().await, story.fresh().await);
+        let site = Host::new().with_folder(&dist()).withholding(".wasm").open("127.0.0.1");
+        for query in ["?play=0", "?embed=1"] {
+            waiting.visit(&format!("{site}{query}")).await;
+            page.go(query).await;
+            page.until("the lab is complete", "all('.outcome').length > 1 && all('.lab')[0]").await;
+            for (width, height) in [(390, 664), (700, 450), (1366, 650), (1920, 1080)] {
+                let mut boxes = Vec::new();
+                for (page, expression) in [(&waiting, SHELL), (&page, STAGE)] {
+                    page.resize(width, height).await;
+                    boxes.push(
+                        serde_json::from_value::<[f64; 4]>(page.at_rest(expression).await)
+                            .expect("it is a box"),
+                    );
+                }
+                boxes[0][3] += boxes[0][1];
+                let is_same =
+                    boxes[0].iter().zip(boxes[1]).all(|(shell, stage)| (shell - stage).abs() <= 1.5);
+                assert!(is_same, "{query} at {width} × {height}: {boxes:?}");
+            }
+        }
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn the_main_file_for_moodle_opens_the_whole_page() {
+    tell("sizes-moodle-file", async |story| {
+        let page = story.cold().await;
+        page.visit(&format!("{}start.html?embed=1", Host::new().with_folder(&dist()).open("127.0.0.1")))
+            .await;
+        page.until("it has the gallery and the labs", "crumb() && button(/^Quorums$/)").await;
+    })
+    .await;
+}
