@@ -6,6 +6,7 @@
 // What the element contains is its poster: it stands there in print, without scripts, and until the lab is ready;
 // poster="lab-{theme}.svg" is another one for the screen, in the host's theme. The lab itself is a frame that is
 // fetched when it comes near the viewport and pauses when it leaves it.
+// A link such as <a href="do:heal">, or an element with data-netsplit="heal", acts on the nearest lab.
 // embed/demo.html beside this file shows everything that it can be told and asked.
 (() => {
   'use strict';
@@ -17,7 +18,7 @@
 
   // Which run it is stands in the fragment, which reaches no server; how it is shown stands in the query.
   const RUN = ['scenario', 's', 'src', 'lesson', 'seed', 't', 'step', 'h', 'vs', 'draft', 'exercise', 'markdown'];
-  const LOOK = ['play', 'speed', 'controls', 'panels', 'lock', 'verdict', 'motion', 'lang', 'zoom', 'allowLinks'];
+  const LOOK = ['play', 'speed', 'controls', 'panels', 'lock', 'verdict', 'motion', 'lang', 'zoom', 'present', 'allowLinks'];
   const PATIENCE_MS = 15000;
 
   // Not a <style> element, which a strict content security policy of the host would refuse.
@@ -31,7 +32,7 @@
     .paper { display: none }
     .live iframe { visibility: visible }
     .live .poster { visibility: hidden }
-    @media (max-width: 520px) { :host { aspect-ratio: 1 } }
+    @media (max-width: 520px) { :host { aspect-ratio: 3 / 4 } }
     @media print {
       :host { aspect-ratio: auto; height: auto !important }
       iframe, a, img.poster, [data-own] .paper ~ .paper { display: none }
@@ -88,6 +89,31 @@
     labs.forEach((lab) => source && source === lab.frame?.contentWindow && data && lab.hear(data));
   });
 
+  // ---- Actions in the host's text ---------------------------------------------------------------------------
+
+  /** @param {Element} control */
+  function labOf(control) {
+    const id = control.getAttribute('data-lab');
+    const { top } = control.getBoundingClientRect();
+    /** @param {NetsplitLab} lab */
+    const distance = (lab) => {
+      const box = lab.getBoundingClientRect();
+      return box.height ? Math.max(box.top - top, top - box.bottom) : 1e9;
+    };
+    return [...labs].filter((lab) => !id || lab.id === id).sort((one, other) => distance(one) - distance(other))[0];
+  }
+
+  addEventListener('click', (event) => {
+    const control = /** @type {Element} */ (event.target).closest?.('a[href^="do:"], [data-netsplit]');
+    const lab = control && labOf(control);
+    if (!lab) return;
+    event.preventDefault();
+    // Markdown renderers escape the | and > of a wall.
+    const actions = control.getAttribute('data-netsplit') ?? unescape(/** @type {HTMLAnchorElement} */ (control).href);
+    lab.scrollIntoView({ block: 'nearest', behavior: matchMedia('(prefers-reduced-motion)').matches ? 'auto' : 'smooth' });
+    lab.do(actions).catch((error) => lab.tell('error', { text: error.message }));
+  }, true);
+
   /** @type {(name: string, value: any) => string} */
   const written = (name, value) =>
     name + '=' + encodeURIComponent(value).replace(/%(2C|2F|3A|40)/g, decodeURIComponent);
@@ -138,6 +164,12 @@
     load(fragment) { return this.#call('load', { fragment }); }
     getState() { return this.#call('getState'); }
     exportSvg() { return this.#call('exportSvg'); }
+    /** @param {string} actions A lesson's actions, with spaces or semicolons between them: `heal cut:n1|n2,n3`. */
+    async do(actions) {
+      let answer;
+      for (const action of actions.trim().split(/[\s;]+/)) answer = await this.#call('do', { action });
+      return answer;
+    }
 
     /** @param {string} type @param {object} [given] */
     async #call(type, given) {
@@ -161,7 +193,7 @@
       this.ready = new Promise((resolve, reject) => { this.settle = { resolve, reject }; });
       // Whoever waits for it is told; if nobody does, nobody need be.
       this.ready.catch(() => {});
-      const title = this.title || 'Netsplit lab: ' + (this.getAttribute('scenario') || 'a run');
+      const title = this.title || 'Netsplit lab: ' + (this.getAttribute('scenario') || this.getAttribute('lesson') || 'a run');
       const { theme } = this;
       this.frame = make('iframe', { title, allow: 'clipboard-write; fullscreen' });
       this.frame.style.colorScheme = theme;
@@ -181,6 +213,8 @@
       this.#box.className = '';
       this.#box.replaceChildren(...this.#posters());
       this.style.height = this.style.aspectRatio = '';
+      // The height that the lab will ask for, so that the text below does not move when it starts.
+      if (this.isConnected && this.getAttribute('resize') !== '0') this.#grow(Math.max(480, Math.round(this.clientWidth * 0.625)));
     }
 
     // Paper is light whatever the screen is, and what the author put into the element goes before all else.
@@ -199,7 +233,7 @@
       const link = make('a', { href: this.address({}), target: '_blank', textContent: 'Open this lab in its own page' });
       this.#box.append(link);
       this.settle?.reject(new Error('the lab did not start'));
-      this.#tell('error', { text: 'the lab did not start' });
+      this.tell('error', { text: 'the lab did not start' });
     }
 
     /**
@@ -227,7 +261,7 @@
       if (message.type === 'ready') this.#begin();
       // The host may turn slides by keys, and hears none of those that are pressed in a frame.
       if (message.type === 'key') this.dispatchEvent(new KeyboardEvent('keydown', { ...message, bubbles: true, composed: true }));
-      this.#tell(message.type, message);
+      this.tell(message.type, message);
     }
 
     /**
@@ -259,7 +293,7 @@
     }
 
     /** @param {string} type @param {object} detail */
-    #tell(type, detail) {
+    tell(type, detail) {
       this.dispatchEvent(new CustomEvent('netsplit-' + type, { detail, bubbles: true, composed: true }));
     }
 

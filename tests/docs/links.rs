@@ -66,6 +66,11 @@ fn resolves(document: &Path, link: &str) -> bool {
     target.exists() && anchor.is_none_or(|anchor| anchors(&target).iter().any(|known| known == anchor))
 }
 
+/// Whether a course's link to its lab can be read.
+fn are_actions(actions: &str) -> bool {
+    actions.split(';').all(|action| netsplit_scenarios::lesson::Control::parse(action).is_ok())
+}
+
 /// Whether inline code names a source file or folder, rather than a pattern, a URL or a build result.
 fn is_source_path(code: &str) -> bool {
     let is_plain = code.chars().all(|letter| letter.is_ascii_alphanumeric() || "/._-".contains(letter));
@@ -83,6 +88,7 @@ fn every_relative_link_resolves() {
         for event in events(document) {
             if let Event::Start(Tag::Link { dest_url: link, .. } | Tag::Image { dest_url: link, .. }) = event
                 && !link.contains("://")
+                && !link.strip_prefix("do:").is_some_and(are_actions)
                 && !resolves(document, &link)
             {
                 broken.push(format!("{}: {link}", document.display()));

@@ -1,4 +1,4 @@
-// What the demonstration page adds to its labs: buttons in the prose, a theme switch, copying, a log of messages.
+// What the demonstration page adds to its labs: a theme switch, copying, a log of messages.
 'use strict';
 
 const SHOWN = 200;
@@ -6,11 +6,6 @@ const SHOWN = 200;
 const lab = (id) => document.getElementById(id);
 /** @type {(selector: string) => NodeListOf<HTMLElement>} */
 const all = (selector) => document.querySelectorAll(selector);
-
-for (const button of all('.do')) {
-  const { lab: id = '', do: command = '', to } = button.dataset;
-  button.addEventListener('click', () => lab(id)[command](to && Number(to)));
-}
 
 // The labs follow by themselves: embed.js watches this attribute, as it does those of book builders.
 const choices = all('.themes button');

@@ -1,6 +1,6 @@
 //! `<netsplit-lab>` in a host page: it starts near the viewport, pauses outside it, is controlled through
-//! promises, follows the host's theme, and shows an image where it cannot run. The host is the demo page with
-//! its six labs.
+//! promises, follows the host's theme, and shows an image where it cannot run. The host's text can act
+//! on it.
 
 use serde_json::{Value, json};
 
@@ -9,11 +9,32 @@ use crate::harness::{Host, Page, Story, dist, tell};
 /// Each lab's ID, and whether it has started.
 const LABS: &str = "all('netsplit-lab').map((lab) => [lab.id, Boolean(lab.frame)])";
 
+/// The ID of each lab, and its run.
+const COURSE: [(&str, &str); 3] = [
+    ("leader", "scenario=raft/minority-leader t=2600000"),
+    ("vote", "scenario=raft/split-vote t=300000"),
+    ("ap", "scenario=register/lab-ap t=400000"),
+];
+
+/// Opens a page whose labs stand two screens apart.
+async fn course(story: &Story) -> Page {
+    let labs = COURSE.map(|(id, run)| format!("<netsplit-lab id={id} {run}></netsplit-lab>")).concat();
+    let html = format!(
+        "<!doctype html><html lang=en><meta charset=utf-8><title>A course</title><script src=embed.js></script>\
+         <style>netsplit-lab {{ max-width: 960px; margin-bottom: 200vh }}</style>{labs}"
+    );
+    let page = story.cold().await;
+    let site = Host::new().with_folder(&dist()).with_page("/course.html", html).open("127.0.0.1");
+    page.visit(&format!("{site}course.html")).await;
+    page.until("the labs are defined", "customElements.get('netsplit-lab')").await;
+    page
+}
+
 async fn demo(story: &Story) -> Page {
     let page = story.cold().await;
     let site = Host::new().with_folder(&dist()).open("127.0.0.1");
     page.visit(&format!("{site}embed/demo.html")).await;
-    page.until("there are six labs", "all('netsplit-lab').length === 6").await;
+    page.until("there are three labs", "all('netsplit-lab').length === 3").await;
     page
 }
 
@@ -47,10 +68,10 @@ async fn state(page: &Page, lab: &str) -> Value {
 #[tokio::test]
 async fn labs_start_when_they_come_near_and_only_visible_ones_play() {
     tell("labs-in-view", async |story| {
-        let page = demo(story).await;
+        let page = course(story).await;
         look_at(&page, "leader").await;
         let begun = page.look(LABS).await;
-        assert_eq!(begun[4], json!(["ap", false]), "what is far away has not begun: {begun}");
+        assert_eq!(begun[2], json!(["ap", false]), "what is far away has not begun: {begun}");
         assert_eq!(answer(&page, "lab('leader').play()").await["playing"], json!(true));
         look_at(&page, "ap").await;
         assert_eq!(answer(&page, "lab('ap').play()").await["playing"], json!(true));
@@ -91,7 +112,7 @@ fn later(lab: &str, before: &Value) -> String {
 #[tokio::test]
 async fn a_lab_goes_where_the_host_sends_it_and_says_what_was_wrong() {
     tell("labs-steered", async |story| {
-        let page = demo(story).await;
+        let page = course(story).await;
         // A request starts a lab that has not been visible yet.
         let split = answer(&page, "lab('vote').seek(300000)").await;
         assert_eq!(split["state"]["t"], json!(300_000), "{split}");
@@ -113,7 +134,7 @@ async fn a_lab_goes_where_the_host_sends_it_and_says_what_was_wrong() {
 #[tokio::test]
 async fn another_attribute_is_another_run_and_no_entry_in_the_history() {
     tell("labs-attributes", async |story| {
-        let page = demo(story).await;
+        let page = course(story).await;
         look_at(&page, "leader").await;
         let entries = page.look("history.length").await;
         page.script(
@@ -171,8 +192,33 @@ async fn on_paper_a_lab_is_its_poster() {
              lab.shadowRoot.querySelector('iframe')?.checkVisibility() ?? false,
              lab.querySelector('img').checkVisibility({ visibilityProperty: true }),
              lab.querySelector('img').naturalWidth > 0])";
-        assert_eq!(page.look(shown).await, json!(vec![json!([false, true, true]); 6]));
+        assert_eq!(page.look(shown).await, json!(vec![json!([false, true, true]); 3]));
         page.picture("labs-on-paper").await;
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn the_links_of_the_demo_act_on_its_figures() {
+    tell("labs-driven", async |story| {
+        let page = demo(story).await;
+        for (link, lab, says) in [
+            ("cut the network", "cap", "c1 reaches 2 of 5 servers: too few"),
+            ("let every server answer", "cap", "but a stale one"),
+            ("Remove the wall", "cap", "again"),
+            ("Cut off one replica", "dial", "c1 reaches 1 of 3 servers: too few"),
+            ("Set R to 1", "dial", "read a stale value"),
+            ("Cut off the leader", "leader", "c2 reaches 1 of 5 servers: too few"),
+        ] {
+            let link = format!("named('a.do', /^{link}$/)");
+            page.script(&format!("{link}.scrollIntoView({{ block: 'center', behavior: 'instant' }});")).await;
+            page.click(&link).await;
+            page.until("the figure is there", &is_live(lab)).await;
+            page.enter(&format!("document.getElementById('{lab}').frame")).await;
+            page.until(says, &format!("/{says}/.test(document.querySelector('.stage-say').textContent)"))
+                .await;
+            page.leave().await;
+        }
     })
     .await;
 }

@@ -77,6 +77,14 @@ async fn labs_in_a_site_of_mkdocs() {
         // Follow the link, since the theme then navigates without a page load.
         page.click("named('article a', /what a wall does/)").await;
         try_labs(&page).await;
+        page.script(
+            "named('a', /^cut the network$/).scrollIntoView({ block: 'center', behavior: 'instant' });",
+        )
+        .await;
+        page.click("named('a', /^cut the network$/)").await;
+        page.enter(&format!("{}.frame", lab(1))).await;
+        page.until("the text has raised a wall", "walls().length === 1").await;
+        page.leave().await;
         has_theme(&page, "mkdocs", "light").await;
         page.click("document.querySelector('label[for=__palette_1]')").await;
         has_theme(&page, "mkdocs", "dark").await;
