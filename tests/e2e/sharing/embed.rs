@@ -304,9 +304,9 @@ async fn a_lab_is_as_high_as_its_width_asks_for() {
         let obeys = "addEventListener('message', ({ data }) => {
             if (data.subject === 'lti.frameResize') labFrames()[0].height = data.height;
           });
-          labFrames()[0].width = 320;";
+          labFrames()[0].width = 1000;";
         page.script(obeys).await;
-        page.until("it is lower in a narrow frame", &format!("{resized}.at(-1) < {resized}[0] && {resized}.at(-1) >= 180")).await;
+        page.until("it is higher in a wide frame", &format!("{resized}[0] === 480 && {resized}.at(-1) === 625")).await;
         let heights = page.look(&format!("{resized}.length")).await;
         tokio::time::sleep(std::time::Duration::from_millis(600)).await;
         assert_eq!(page.look(&format!("{resized}.length")).await, heights, "they come to rest");

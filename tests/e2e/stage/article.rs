@@ -70,8 +70,8 @@ async fn in_each_lab_a_finger_drops_the_wall_uses_the_control_and_removes_the_wa
     tell("article-labs", async |story| {
         let page = story.cold().await;
         for (scenario, control, effect) in [
-            ("register/lab-cp", "button(/^AP$/)", "/stale one/"),
-            ("quorum-replication/lab-nrw", "field(/^R$/)", "/stale value/"),
+            ("register/lab-cp", "button(/^AP$/)", "/stale one|other side’s writes/"),
+            ("quorum-replication/lab-nrw", "field(/^R$/)", "/and cannot write/"),
             ("raft/lab", "field(/^Servers$/)", "/of 4 servers|No side|same side|cut off/"),
         ] {
             article(&page, scenario).await;

@@ -207,7 +207,7 @@ async fn the_links_of_the_demo_act_on_its_figures() {
             ("let every server answer", "cap", "but a stale one"),
             ("Remove the wall", "cap", "again"),
             ("Cut off one replica", "dial", "c1 reaches 1 of 3 servers: too few"),
-            ("Set R to 1", "dial", "read a stale value"),
+            ("Set R to 1", "dial", "and cannot write"),
             ("Cut off the leader", "leader", "c2 reaches 1 of 5 servers: too few"),
         ] {
             let link = format!("named('a.do', /^{link}$/)");

@@ -295,7 +295,7 @@ pub(super) fn named_rows(run: &dyn Run, node: &NodePicture) -> Vec<String> {
     }
     let view = run.node_in(node.id, Window { width: 12, ..Window::END });
     let row = |items: &[String], before: &str, after: &str| {
-        format!("{}: {before}{}{after}", node.name, items.join(" "))
+        format!("{}: {before}{}{after}", node.name, items.join(" ").replace(", ", ","))
     };
     let dots = |count: usize, total: u64| if (count as u64) < total { "…" } else { "" };
     match view.panels.first() {

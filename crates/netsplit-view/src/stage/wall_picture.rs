@@ -9,6 +9,7 @@ use netsplit_sim::run::{Run, Status};
 use netsplit_words::say;
 
 use super::board::Board;
+use super::layout::Layout;
 use super::scene::Scene;
 use super::wall::{self, Handle, HandleKind, Side};
 use super::wall_form::WallForm;
@@ -49,6 +50,28 @@ impl WallPicture {
         let anchors =
             if self.path.is_empty() { std::slice::from_ref(&self.label_at) } else { &self.path[..] };
         anchors.iter().map(|&at| board.to_px(at)).collect()
+    }
+
+    /// The upper left corner of a button on the wall, as far from all nodes as possible. Unlike a label, it does not
+    /// give way to words, so it stays where a finger expects it.
+    #[doc(hidden)]
+    pub fn button_place(&self, layout: &Layout, board: &Board, (width, height): (f64, f64)) -> Point {
+        let (line, half) = (self.label_anchors(board), Point::new(width / 2.0, height / 2.0));
+        let (least, most) = (board.origin + half, board.to_px(Point::new(1_000.0, 1_000.0)) - half);
+        let along = line
+            .windows(2)
+            .flat_map(|ends| (0..=40).map(|step| ends[0].towards(ends[1], f64::from(step) / 40.0)));
+        let inside =
+            along.filter(|at| (least.x..=most.x).contains(&at.x) && (least.y..=most.y).contains(&at.y));
+        let room = |at: &Point| {
+            layout
+                .topology()
+                .everyone()
+                .map(|id| board.to_px(layout.at(id)).distance(*at))
+                .fold(f64::MAX, f64::min)
+        };
+        inside.max_by(|one, other| room(one).total_cmp(&room(other))).unwrap_or(board.to_px(self.label_at))
+            - half
     }
 }
 

@@ -1,8 +1,10 @@
 //! What the standing walls have done to the clients, in one sentence that stays true while they stand.
 
-use netsplit_sim::id::NodeId;
+use netsplit_sim::history::{OpRow, Outcome};
+use netsplit_sim::id::{Link, NodeId};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::{Run, Status};
+use netsplit_sim::time::SimTime;
 use netsplit_words::say;
 
 use super::lab_note::{reached, sides};
@@ -26,6 +28,8 @@ pub struct WallEffect {
     pub writes_fail: bool,
     /// Whether it has read a stale value since the wall.
     pub has_read_stale: bool,
+    /// Whether it has been served a read after the other side had completed a write, which cannot have reached it.
+    pub has_missed_write: bool,
 }
 
 impl WallEffect {
@@ -51,15 +55,18 @@ impl WallEffect {
                 reads_fail: has_failed(true),
                 writes_fail: has_failed(false),
                 has_read_stale: stale_reads::first_behind_wall(run, client).is_some(),
+                has_missed_write: has_missed_write(run, client, raised),
             }
         };
         let all = run.topology().clients().map(of_client);
-        all.max_by_key(|it| (it.has_read_stale, it.has_shown(), it.is_short, usize::MAX - it.reached))
+        all.max_by_key(|it| {
+            (it.has_read_stale, it.has_missed_write, it.has_shown(), it.is_short, usize::MAX - it.reached)
+        })
     }
 
-    /// Whether a request has failed or a read was stale.
+    /// Whether a request has failed, or a read has missed a write.
     pub const fn has_shown(self) -> bool {
-        self.reads_fail || self.writes_fail || self.has_read_stale
+        self.reads_fail || self.writes_fail || self.has_read_stale || self.has_missed_write
     }
 
     /// The sentence.
@@ -74,6 +81,18 @@ impl WallEffect {
             ),
             (true, _, false) => say!(
                 "{client} reaches {reached} of {servers} servers. It got an answer, but a stale one.",
+                client,
+                reached,
+                servers
+            ),
+            (false, false, true) if self.has_missed_write => say!(
+                "{client} reaches {reached} of {servers} servers: it misses newer writes, and cannot write.",
+                client,
+                reached,
+                servers
+            ),
+            (false, false, false) if self.has_missed_write => say!(
+                "{client} reaches {reached} of {servers} servers. It is served, but misses the other side’s writes.",
                 client,
                 reached,
                 servers
@@ -104,4 +123,22 @@ impl WallEffect {
             ),
         }
     }
+}
+
+fn has_missed_write(run: &dyn Run, client: NodeId, raised: SimTime) -> bool {
+    let own = reached(run, client);
+    let is_across = |other: &NodeId| {
+        let theirs = reached(run, *other);
+        theirs.iter().all(|from| own.iter().all(|to| from != to && run.is_cut(Link::new(*from, *to))))
+    };
+    let others = Vec::from_iter(run.topology().clients().filter(is_across));
+    let since = &run.history()[run.history().partition_point(|row| row.invoked.time < raised)..];
+    let served = |row: &OpRow| match row.returned_by(run.step()) {
+        Some((end, Outcome::Ok(_) | Outcome::Many(_))) => Some(end),
+        _ => None,
+    };
+    let mut writes = since.iter().filter(|row| others.contains(&row.client) && !row.operation.is_read());
+    let Some((write, end)) = writes.find_map(|row| Some((row, served(row)?))) else { return false };
+    let mut reads = since.iter().filter(|row| row.client == client && row.operation.is_read());
+    reads.any(|row| row.operation.key == write.operation.key && row.invoked > end && served(row).is_some())
 }

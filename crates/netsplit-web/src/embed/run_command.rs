@@ -39,7 +39,13 @@ pub fn run_command(
             moved(model, Msg::Seek(SimTime(micros.saturating_mul(1_000))), clock)
         }
         HostCommand::SeekStep(step) => moved(model, Msg::SeekStep(Step(step)), clock),
-        HostCommand::Reset => moved(model, Msg::Reset, clock),
+        HostCommand::Reset => {
+            model.update(Msg::TakeUp(Side::First));
+            let reset = model.update(Msg::Reset);
+            // This command goes to the very start, also in a lab that opens later.
+            let (effects, answer) = moved(model, Msg::SeekStep(Step(0)), clock);
+            (Effects { link: reset.link, ..effects }, answer)
+        }
         HostCommand::Do(action) => {
             let lessons = LESSONS.get().map_err(|_| not_loaded());
             match lessons.and_then(|lessons| (lessons.act_for_host)(model, &action)) {

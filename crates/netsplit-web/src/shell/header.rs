@@ -49,7 +49,7 @@ pub fn header(app: &AppHandle, model: &Model, room: Header) -> Html {
             }
             <span class="grow" />
             if ui.greets && !is_short { { first_lesson(app, ButtonStyle::Framed) } }
-            if model.sides().can_undo() && !(is_short && has_labs) {
+            if model.sides().can_undo() && has_undo(model) {
                 { icon_key(Icon::Undo, say!("Undo the last change"), Some("Control+Z"), app.sends(Msg::Undo)) }
             }
             if model.sides().can_redo() && !is_short {
@@ -66,6 +66,11 @@ pub fn header(app: &AppHandle, model: &Model, room: Header) -> Html {
 /// Whether the header has the labs. A short one has them in place of a lab's title, and otherwise the menu has them.
 pub(super) fn has_labs(model: &Model, room: Header) -> bool {
     model.closed(Lock::Scenario).is_none() && (room > Header::Short || model.lab().is_some())
+}
+
+/// Whether the header has room for Undo. Otherwise the menu has it.
+pub(super) fn has_undo(model: &Model) -> bool {
+    model.layout().width >= 370.0 || model.lab().is_none()
 }
 
 /// The way on for somebody who has come without a link.

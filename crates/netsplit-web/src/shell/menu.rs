@@ -40,7 +40,7 @@ pub(crate) fn menu(app: &AppHandle, model: &Model) -> Html {
             <div class="menu-group" onclick={app.sends(Msg::Popover(None))}>
                 if is_narrow && ui.greets { { header::first_lesson(app, ButtonStyle::Quiet) } }
                 if !has_room_for_switch(&layout) { { real_switch(app, model) } }
-                if is_narrow && header_has_labs && model.sides().can_undo() { { item(say!("Undo"), Msg::Undo) } }
+                if !header::has_undo(model) && model.sides().can_undo() { { item(say!("Undo"), Msg::Undo) } }
                 if is_narrow && model.sides().can_redo() { { item(say!("Redo"), Msg::Redo) } }
                 if model.sides().versus().is_none() { { item(say!("Compare"), Msg::OpenDialog(Dialog::Compare)) } }
                 { button(ButtonStyle::Quiet, say!("Present"), present) }

@@ -57,7 +57,11 @@ fn label(controller: &StageController, picture: &WallPicture, place: &mut WordsP
         picture.label.clone()
     };
     let (width, height) = wall_label::size(&text, flips, is_coarse);
-    let at = place.label(&picture.label_anchors(&controller.board), width, height);
+    let at = if is_coarse && text.is_empty() {
+        picture.button_place(&controller.scene.layout, &controller.board, (width, height))
+    } else {
+        place.label(&picture.label_anchors(&controller.board), width, height)
+    };
     let on_action = {
         let controller = controller.clone();
         Callback::from(move |(wall, action)| do_label(&controller, wall, action, at))

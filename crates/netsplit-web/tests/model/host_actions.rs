@@ -31,6 +31,8 @@ fn the_host_cuts_heals_crashes_and_selects() {
     assert_eq!(model.ui().selection, Some(Selection::Node(NodeId::server(2))));
     act(&mut model, "reset").unwrap();
     assert!(model.session().record().script.is_empty() && model.ui().notices.is_empty());
+    assert_eq!(model.session().run().now(), model.ui().opened_at);
+    assert_eq!(run_command(&mut model, HostCommand::Reset, &|| 0.0).1.unwrap()["state"]["step"], 0);
 }
 
 #[test]

@@ -147,6 +147,10 @@ fn the_options_keep_their_meaning() {
             && !model.layout().has_transport(model.options())
             && !model.offers_tools()
     );
+    assert!(
+        open("?embed=1", "#lesson=quorums", phone).shown_panels().has(Panel::Settings),
+        "its goal needs them"
+    );
     assert!(!open("?embed=1&lock=faults", LABS[0], phone).offers_tools());
     let model = open("?embed=1&resize=1&panels=history,log", LABS[0], phone);
     assert!(model.ui().sheet == Some(Panel::History) && model.layout().shows(Part::Timeline));

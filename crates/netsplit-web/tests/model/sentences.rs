@@ -79,6 +79,21 @@ fn a_lab_invites_then_says_what_the_wall_has_caused() {
 }
 
 #[test]
+fn under_every_quorum_the_sentence_comes_to_a_result() {
+    for (r, w) in [(1, 1), (1, 2), (2, 1), (2, 2)] {
+        let mut reader = Reader::new("?embed=1", LABS[1]);
+        reader.tap_wall();
+        [format!("set:r={r}"), format!("set:w={w}")]
+            .iter()
+            .try_for_each(|it| act(&mut reader.model, it))
+            .unwrap();
+        let (last, _) = reader.watch(15.0).pop().unwrap();
+        let misses = last.contains("stale") || last.contains("misses");
+        assert!(last.ends_with("Now try another R or W.") && misses == (r + w <= 3), "R {r}, W {w}: {last}");
+    }
+}
+
+#[test]
 fn single_events_are_narrated_when_the_reader_pauses_or_steps() {
     let mut reader = Reader::new("?embed=1", LABS[2]);
     assert!(
@@ -132,6 +147,10 @@ fn behind_any_split_the_sentence_claims_only_what_the_checkers_find() {
         assert_eq!(
             effect.has_read_stale,
             summary.correctness.verdict.status == Status::Failed,
+            "{lab}, {split:b}"
+        );
+        assert!(
+            !effect.has_missed_write || summary.correctness.verdict.status == Status::Failed,
             "{lab}, {split:b}"
         );
         let mut own = run.history().iter().rev().filter(|row| row.client == effect.client);

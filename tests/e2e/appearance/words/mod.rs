@@ -39,6 +39,11 @@ async fn open(page: &Page, view: &View, language: &str) -> bool {
     for step in view.steps {
         // A closed sheet has only its main tabs.
         if step.starts_with("byId('tab-") {
+            // Without room for tabs, the tray opens a panel, which then has them.
+            if page.look("!all('.tab')[0]").await == true {
+                page.click("document.querySelector('.tray > button')").await;
+                page.click("document.querySelector('.tray [name=tab-history]')").await;
+            }
             page.script(&format!("{LOOK}\nif (!{step}) byId('tab-settings').click();")).await;
         }
         let opened = format!("{LOOK}\nreturn activated({step});");

@@ -37,8 +37,8 @@ pub(super) fn named(presentation: &Presentation, text: &str) -> String {
 
 /// Whether a name fits into a server's outline. One that does not stands beside it.
 pub(super) fn fits_inside(name: &str, sizes: Sizes) -> bool {
-    // The font sizes of `.node-name` in stage.css.
-    let size = if has_small_name(name, sizes.node) { 11.2 } else { 14.4 };
+    // The smaller size is that of `.node-name.is-small` in stage.css.
+    let size = if has_small_name(name, sizes.node) { 11.2 } else { crate::tokens::NAME };
     measure::width(name, size, Weight::Strong) <= 2.0 * sizes.node - 3.0
 }
 
@@ -85,6 +85,9 @@ pub(super) fn annotate(run: &dyn Run, plan: &Plan, picture: &mut StagePicture) {
     for node in &mut picture.nodes {
         if given(presentation, node.id).is_some_and(|name| !fits_inside(name, sizes)) {
             node.accessible = format!("{}, {}", node.id, node.accessible);
+        }
+        if node.name == (node.id.index() + 1).to_string() {
+            node.accessible = format!("{}, {}", node.accessible, node.name);
         }
     }
 }

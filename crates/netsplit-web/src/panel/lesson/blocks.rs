@@ -15,7 +15,7 @@ use crate::state::model::teaching::answers::Predicted;
 use crate::state::model::teaching::change::{LessonChange, Spot};
 use crate::state::model::teaching::goal_progress::State;
 use crate::state::model::teaching::learning::Learning;
-use crate::state::msg::Msg;
+use crate::state::msg::{Msg, Panel};
 use crate::state::stage_contract::AppHandle;
 use crate::widgets::button::{ButtonStyle, button};
 use crate::widgets::copying::{Clip, CopyButton};
@@ -128,6 +128,7 @@ pub(super) fn goal(app: &AppHandle, learning: &Learning, goal: &Goal) -> Html {
             if let Some(number) = number.filter(|_| !met && learning.shows_its_run()) {
                 { way_on(app, goal, &need(&CHECKERS).map(|checkers| (checkers.missing)(learning.goals(), number)).unwrap_or_default()) }
             }
+            if !met { { way_to_settings(app, goal) } }
             if met && !goal.done.is_empty() { <p>{ prose::spans(app, learning, &goal.done) }</p> }
             if !met && !goal.hint.is_empty() {
                 <details>
@@ -191,6 +192,21 @@ fn way_on(app: &AppHandle, goal: &Goal, missing: &[String]) -> Html {
             }
         </>
     }
+}
+
+/// Where the lesson has no tabs beside it, a goal that is about a setting leads there.
+fn way_to_settings(app: &AppHandle, goal: &Goal) -> Option<Html> {
+    let may = goal.may.as_ref()?;
+    let is_wanted = app.read(|model| {
+        let about = model.session().run().about();
+        let has_setting = about.params.iter().any(|it| may.param(it.name))
+            || about.flaws.iter().any(|it| may.flaw(it.name));
+        (has_setting || may.seed())
+            && model.layout().is_task_first
+            && model.shown_panels().has(Panel::Settings)
+    });
+    let open = app.sends(Msg::Panel(Panel::Settings));
+    is_wanted.then(|| html! { <p>{ button(ButtonStyle::Framed, Panel::Settings.title(), open) }</p> })
 }
 
 /// A question with a field for the answer.

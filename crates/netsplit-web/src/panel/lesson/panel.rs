@@ -164,6 +164,7 @@ fn next_lesson(app: &AppHandle, name: &str) -> Html {
 
 /// The list of steps, and buttons to restart this step's run, export the answers and close the lesson.
 fn all_steps(app: &AppHandle, learning: &Learning) -> Html {
+    const STEPS: &str = "lesson-steps";
     let steps = learning.lesson().steps.iter().enumerate().map(|(number, step)| {
         let current = (number == learning.step()).then_some("step");
         html! {
@@ -175,9 +176,9 @@ fn all_steps(app: &AppHandle, learning: &Learning) -> Html {
         }
     });
     html! {
-        <details class="lesson-more">
+        <details class="lesson-more" ontoggle={|_| browser::bring_into_view(STEPS)}>
             <summary>{ say!("All steps, answers, and more") }</summary>
-            <ol>{ for steps }</ol>
+            <ol id={STEPS}>{ for steps }</ol>
             <div class="lesson-deeds">
                 { control(app, say!("Restart this step’s run"), Msg::Lesson(LessonChange::Again)) }
                 { sheet_button(app) }

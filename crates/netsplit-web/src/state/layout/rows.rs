@@ -130,7 +130,7 @@ fn stage_rows(layout: &Layout, options: &Options, content: Content) -> StageRows
     let (is_narrow, is_low) = (width < NARROW, layout.height < 340.0);
     let verdicts = match (layout.is_coarse, is_low) {
         // The outline of a selected server reaches this far beyond the drawing.
-        _ if content.hides_verdicts => 8.0,
+        _ if content.hides_verdicts => 12.0,
         (true, _) => FINGER + 2.0,
         (false, true) => 34.0,
         (false, false) => 40.0,
@@ -138,7 +138,7 @@ fn stage_rows(layout: &Layout, options: &Options, content: Content) -> StageRows
     let sentence = match layout.height {
         // The beat says what there is to see, and a second text would take a row from the cluster.
         _ if is_narrow && content.sheet == Some(Panel::Lesson) && layout.frame != Frame::Roomy => 0.0,
-        560.0.. if content.has_summary && width < WIDE => 82.0,
+        480.0.. if content.has_summary && width < WIDE => 82.0,
         560.0.. if !is_narrow && layout.shows(Part::Details) => 66.0,
         _ if content.is_presenting && !is_narrow => 62.0,
         _ if is_low && is_narrow => 34.0,

@@ -7,6 +7,7 @@ use super::{Effects, Model};
 use crate::state::layout::{Content, FullScreen, Layout, Part, Task, Viewport};
 use crate::state::msg::{Frame, Panel, Popover};
 use crate::state::options::panels::{PANELS, Panels, is_below};
+use crate::state::stage_contract::Side;
 
 impl Model {
     /// What the page shows in its window, and where.
@@ -19,7 +20,7 @@ impl Model {
         let task = match &self.lesson {
             Some(learning) if asks(learning) => Task::Answer,
             Some(_) => Task::Read,
-            None if self.sides.exercise().is_some() => Task::Code,
+            None if self.sides.side(Side::First).has_exercise() => Task::Code,
             None => Task::Watch,
         };
         match task.panel().filter(|panel| self.shown_panels().has(*panel)) {

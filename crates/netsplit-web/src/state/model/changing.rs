@@ -176,7 +176,9 @@ impl Model {
             Ok(_) => self.ui.tell(say!("The run is at the start.").to_owned()),
             Err(error) => self.ui.warn(say!("{error}.", error = format::capital(&error.to_string()))),
         }
-        self.changed(Some(Place::After(Step(0))))
+        // A figure invites a wall at once, so its cluster must be at work again.
+        let is_figure = self.options.embed && self.lab().is_some();
+        self.changed(Some(if is_figure { Place::At(self.ui.opened_at) } else { Place::After(Step(0)) }))
     }
 
     pub(super) fn set_seed(&mut self, seed: u64) -> Effects {

@@ -42,6 +42,11 @@ impl Session {
         &self.unknown
     }
 
+    /// Whether the link has an exercise. This does not read it, which would pull that code into the main module.
+    pub(crate) fn has_exercise(&self) -> bool {
+        self.unknown.iter().any(|(name, _)| name == "exercise")
+    }
+
     /// The link's exercise, if it has one.
     pub(crate) fn exercise(&self) -> Option<&Result<Exercise, ExerciseError>> {
         self.exercise.get_or_init(|| Exercise::in_items(&self.unknown).map(Box::new)).as_deref()

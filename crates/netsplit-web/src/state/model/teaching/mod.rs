@@ -67,7 +67,9 @@ impl Model {
     /// scripted protocol, unless the URL excludes them. In a system that is a graph, traces replace the log.
     pub fn shown_panels(&self) -> Panels {
         let wanted = |panel| self.options.panels.as_ref().is_none_or(|panels| panels.has(panel));
-        let panels = self.options.shown_panels();
+        // A lesson's steps and goals rely on the other panels, even in a figure.
+        let needs_all = self.lesson.is_some() && self.options.panels.is_none();
+        let panels = if needs_all { Panels::All } else { self.options.shown_panels() };
         let panels = panels.with(Panel::Lesson, self.lesson.is_some() && wanted(Panel::Lesson));
         let panels = if self.sides.active.run().graph().is_some() {
             let has_traces = panels.has(Panel::Traces) || panels.has(Panel::Log);
