@@ -91,6 +91,11 @@
 
   // ---- Actions in the host's text ---------------------------------------------------------------------------
 
+  /** @type {(element: Element, type: string, detail: object) => void} */
+  const tell = (element, type, detail) => {
+    element.dispatchEvent(new CustomEvent('netsplit-' + type, { detail, bubbles: true, composed: true }));
+  };
+
   /** @param {Element} control */
   function labOf(control) {
     const id = control.getAttribute('data-lab');
@@ -105,13 +110,14 @@
 
   addEventListener('click', (event) => {
     const control = /** @type {Element} */ (event.target).closest?.('a[href^="do:"], [data-netsplit]');
-    const lab = control && labOf(control);
-    if (!lab) return;
+    if (!control) return;
     event.preventDefault();
+    const lab = labOf(control);
+    if (!lab) return tell(control, 'error', { text: 'no lab for this action: check its data-lab' });
     // Markdown renderers escape the | and > of a wall.
     const actions = control.getAttribute('data-netsplit') ?? unescape(/** @type {HTMLAnchorElement} */ (control).href);
     lab.scrollIntoView({ block: 'nearest', behavior: matchMedia('(prefers-reduced-motion)').matches ? 'auto' : 'smooth' });
-    lab.do(actions).catch((error) => lab.tell('error', { text: error.message }));
+    lab.do(actions).catch((error) => tell(lab, 'error', { text: error.message }));
   }, true);
 
   /** @type {(name: string, value: any) => string} */
@@ -167,7 +173,7 @@
     /** @param {string} actions A lesson's actions, with spaces or semicolons between them: `heal cut:n1|n2,n3`. */
     async do(actions) {
       let answer;
-      for (const action of actions.trim().split(/[\s;]+/)) answer = await this.#call('do', { action });
+      for (const action of actions.replace(/\s*([,|>])\s*/g, '$1').trim().split(/[\s;]+/)) answer = await this.#call('do', { action });
       return answer;
     }
 
@@ -233,7 +239,7 @@
       const link = make('a', { href: this.address({}), target: '_blank', textContent: 'Open this lab in its own page' });
       this.#box.append(link);
       this.settle?.reject(new Error('the lab did not start'));
-      this.tell('error', { text: 'the lab did not start' });
+      tell(this, 'error', { text: 'the lab did not start' });
     }
 
     /**
@@ -261,7 +267,7 @@
       if (message.type === 'ready') this.#begin();
       // The host may turn slides by keys, and hears none of those that are pressed in a frame.
       if (message.type === 'key') this.dispatchEvent(new KeyboardEvent('keydown', { ...message, bubbles: true, composed: true }));
-      this.tell(message.type, message);
+      tell(this, message.type, message);
     }
 
     /**
@@ -290,11 +296,6 @@
       this.#calls.delete(message.id);
       if (message.ok) call?.resolve(message);
       else call?.reject(new Error(message.error));
-    }
-
-    /** @param {string} type @param {object} detail */
-    tell(type, detail) {
-      this.dispatchEvent(new CustomEvent('netsplit-' + type, { detail, bubbles: true, composed: true }));
     }
 
     /**

@@ -33,7 +33,7 @@ pub struct WallEffect {
 }
 
 impl WallEffect {
-    /// `None` unless walls divide the servers, and there are clients.
+    /// `None` unless walls divide the servers, and cut a client off from some of them.
     pub fn of(run: &dyn Run) -> Option<Self> {
         let applied = &run.script()[..run.applied()];
         let raised = applied.iter().rfind(|it| matches!(it.what, Intervention::SetWall(..)))?.at;
@@ -58,7 +58,8 @@ impl WallEffect {
                 has_missed_write: has_missed_write(run, client, raised),
             }
         };
-        let all = run.topology().clients().map(of_client);
+        let is_cut_off = |client: &NodeId| reached(run, *client).len() < usize::from(run.topology().servers);
+        let all = run.topology().clients().filter(is_cut_off).map(of_client);
         all.max_by_key(|it| {
             (it.has_read_stale, it.has_missed_write, it.has_shown(), it.is_short, usize::MAX - it.reached)
         })

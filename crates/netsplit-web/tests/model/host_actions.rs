@@ -74,6 +74,7 @@ fn what_is_locked_or_wrong_changes_nothing_and_says_why() {
         let before = model.session().record().clone();
         let refused = act(&mut model, action).expect_err(action);
         assert!(refused.contains(reason), "{action}: {refused}");
+        assert!(!query.is_empty() || model.ui().notices.is_empty(), "only the host is told of {action}");
         assert!(*model.session().record() == before, "{action}");
     }
 }

@@ -94,6 +94,14 @@ fn under_every_quorum_the_sentence_comes_to_a_result() {
 }
 
 #[test]
+fn a_client_that_reaches_every_server_is_not_said_to_be_cut_off() {
+    let mut reader = Reader::new("?embed=1", LABS[0]);
+    act(&mut reader.model, "cut:n1,n2|n3,n4,n5").unwrap();
+    let seen = reader.watch(8.0);
+    assert!(seen.iter().all(|(text, _)| !text.contains("5 of 5")), "{seen:?}");
+}
+
+#[test]
 fn single_events_are_narrated_when_the_reader_pauses_or_steps() {
     let mut reader = Reader::new("?embed=1", LABS[2]);
     assert!(

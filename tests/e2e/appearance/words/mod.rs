@@ -46,6 +46,9 @@ async fn open(page: &Page, view: &View, language: &str) -> bool {
             }
             page.script(&format!("{LOOK}\nif (!{step}) byId('tab-settings').click();")).await;
         }
+        // On a narrow stage, a node's menu is short at first, and its last item shows the rest.
+        let show_rest = "if (all('.menu-item').length === 4) all('.menu-item')[3].click();";
+        page.script(&format!("{LOOK}\nif (!({step})) {{ {show_rest} }}")).await;
         let opened = format!("{LOOK}\nreturn activated({step});");
         if page.script(&opened).await != Value::Bool(true) {
             return false;

@@ -7,7 +7,7 @@ use netsplit_sim::describe::ParamValue;
 use netsplit_words::say;
 
 use super::teaching::change::LessonChange;
-use super::{Effects, Model, Offer};
+use super::{Effects, Model, Notice, NoticeTone};
 use crate::state::lab::Setting;
 use crate::state::msg::Msg;
 use crate::state::options::{Lock, PANELS};
@@ -19,12 +19,12 @@ impl Model {
         let msg = self.message_for(control.map_err(|error| error.to_string())?)?;
         let first_notice = self.ui.next_notice;
         let effects = self.update(msg);
-        // The article has said what happens, so an offer to undo it would only take room from the stage.
-        self.ui.notices.retain(|notice| notice.id < first_notice || !notice.offers.contains(&Offer::Undo));
-        match self.ui.notices.last().filter(|notice| notice.id >= first_notice && !effects.link) {
-            Some(refusal) => Err(refusal.text.clone()),
-            None => Ok(effects),
-        }
+        let refusal = self.ui.notices.last().filter(|notice| notice.id >= first_notice && !effects.link);
+        let outcome = refusal.map_or(Ok(effects), |refusal| Err(refusal.text.clone()));
+        // The article has said what happens, and its author gets the errors. The reader needs only to know of a lock.
+        let is_lock = |notice: &Notice| notice.tone == NoticeTone::Told && notice.offers.is_empty();
+        self.ui.notices.retain(|notice| notice.id < first_notice || is_lock(notice));
+        outcome
     }
 
     fn message_for(&self, control: Control) -> Result<Msg, String> {
