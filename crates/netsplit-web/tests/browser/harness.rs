@@ -20,7 +20,7 @@ const STYLE: &str = concat!(
     include_str!("../../../../www/components/shell.css"),
     include_str!("../../../../www/components/stage.css"),
     include_str!("../../../../www/components/transport.css"),
-    include_str!("../../../../www/components/embedded.css"),
+    include_str!("../../../../www/components/tray.css"),
     include_str!("../../../../www/components/hand.css"),
     include_str!("../../../../www/components/stage_rows.css"),
     include_str!("../../../../www/components/timeline.css"),

@@ -131,7 +131,7 @@ async fn the_verdict_leads_to_the_first_request_of_the_outage_that_the_timeline_
 #[wasm_bindgen_test]
 async fn an_embedded_lab_takes_a_wall_and_leaves_the_address_alone() {
     let page = AP.open("&embed=1&play=0").await;
-    assert!(page.has(".app.embedded") && !page.has(".bar"));
+    assert!(page.has(".app.in-frame") && !page.has(".bar"));
     let before = address::fragment();
     AP.drop_wall(&page).await;
     AP.play_to_the_verdicts(&page).await;
