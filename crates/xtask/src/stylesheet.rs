@@ -119,13 +119,21 @@ mod tests {
         let fallbacks = fs::read_to_string(sheets.pop().unwrap()).unwrap();
         assert!(fallbacks.contains("@supports not (color: color-mix("), "they must come last");
         for sheet in sheets {
-            for rule in without_comments(&fs::read_to_string(sheet).unwrap()).split('}') {
-                let Some((selector, declarations)) = rule.rsplit_once('{') else { continue };
-                let selector = selector.rsplit('{').next().unwrap().trim();
+            let css = without_comments(&fs::read_to_string(sheet).unwrap());
+            for rule in css.split('}') {
+                let Some((head, declarations)) = rule.rsplit_once('{') else { continue };
+                let selector = head.rsplit('{').next().unwrap().trim();
                 let has_fallback = selector.split(',').all(|one| fallbacks.contains(one.trim()));
                 assert!(!declarations.contains("color-mix(") || has_fallback, "{selector}");
-                for dynamic in declarations.split(';').filter(|declaration| declaration.contains("dvh")) {
-                    assert!(declarations.contains(dynamic.replace("dvh", "vh").trim()), "{selector}");
+                for dynamic in declarations.split(';').map(str::trim).filter(|one| one.contains("dvh")) {
+                    let fixed = dynamic.replace("dvh", "vh");
+                    // A custom property accepts any unit, so only a feature query keeps its earlier value.
+                    let falls_back = if dynamic.starts_with("--") {
+                        head.contains("@supports (height: 1dvh)") && css.contains(&fixed)
+                    } else {
+                        declarations.contains(&fixed)
+                    };
+                    assert!(falls_back, "{selector}: {dynamic}");
                 }
             }
         }
