@@ -25,7 +25,6 @@ async fn in_the_cap_lab() {
         page.resize(SIZE.0.into(), SIZE.1.into()).await;
         page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": POINTER })).await;
         page.go("?theme=light#scenario=register/lab-cp").await;
-        page.click("button(/^Dismiss$/)").await;
         let (tool, n5) = (page.spot("button(/^wall$/)").await, page.spot("grip('node:n5')").await);
         let target = n5.towards(page.spot("grip('node:n2')").await, 0.4);
 
