@@ -1,4 +1,4 @@
-//! What the standing walls have done to the clients, in one sentence that stays true while they stand.
+//! What the standing walls have done to the clients so far, in one sentence.
 
 use netsplit_sim::history::{OpRow, Outcome};
 use netsplit_sim::id::{Link, NodeId};

@@ -16,7 +16,7 @@ use crate::state::stage_contract::Side;
 pub const READING_MS: f64 = 2_500.0;
 /// A planned fault replaces a sentence after this time, so that the words follow the picture.
 const GLANCE_MS: f64 = 1_000.0;
-/// How long a summary stays for each of its letters.
+/// How long a summary stays for each byte of its text, which is about one letter.
 const LETTER_MS: f64 = 60.0;
 
 /// The sentence above the drawing.
