@@ -13,6 +13,7 @@
 //! | outages, and whether clients are served | `availability` |
 //! | faults and other interventions | [`intervention`] |
 //! | the faults of a run, each from its start to its end | `fault` |
+//! | the server that a fault for the leader strikes | `leader` |
 //! | what became of an operator's orders | `order` |
 //! | events and their execution | [`event`], [`world`] |
 //! | the life cycle of a message | [`journey`] |
@@ -47,6 +48,8 @@ pub mod id;
 pub mod intervention;
 pub mod journey;
 pub mod latency;
+#[doc(hidden)]
+pub mod leader;
 pub mod limits;
 pub mod load;
 pub mod network;

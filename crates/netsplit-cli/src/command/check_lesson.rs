@@ -11,8 +11,17 @@ use netsplit_scenarios::lesson::{self, Lesson, verify};
 use crate::exit::Exit;
 use crate::{diagnostics, source};
 
-pub(super) fn check_lesson(file: &Path, prints_link: bool, out: &mut dyn Write) -> Result<Exit> {
-    match read(file, verify::problems)? {
+pub(super) fn check_lesson(
+    file: &Path,
+    prints_link: bool,
+    out: &mut dyn Write,
+    err: &mut dyn Write,
+) -> Result<Exit> {
+    let checked = read(file, verify::problems)?;
+    for MarkdownError { line, problem } in checked.iter().flat_map(verify::warnings) {
+        writeln!(err, "netsplit: {}:{line}: warning: {}", file.display(), diagnostics::visible(&problem))?;
+    }
+    match checked {
         Ok(own) if prints_link => writeln!(out, "{}", own.fragment())?,
         Ok(OwnLesson { lesson, .. }) => {
             let (steps, predictions, goals) =

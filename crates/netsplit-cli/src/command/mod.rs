@@ -39,7 +39,7 @@ pub(crate) fn run(command: Command, out: &mut dyn Write, err: &mut dyn Write) ->
         Command::Check(arguments) => {
             redirected(arguments.out.as_deref(), out, |out| check::check(&arguments, out, err))
         }
-        Command::CheckLesson { file, link } => check_lesson::check_lesson(&file, link, out),
+        Command::CheckLesson { file, link } => check_lesson::check_lesson(&file, link, out, err),
         Command::CheckSolution(arguments) => check_solution::check_solution(&arguments, out, err),
         Command::Export(arguments) => {
             redirected(arguments.out.as_deref(), out, |out| export::export(&arguments, out, err))

@@ -72,3 +72,20 @@ fn a_seed_made_from_a_name_counts_only_for_students_of_that_name() {
     let passed = Vec::from_iter(marks.map(|row| &row.expect("it is a table")[3] == "yes"));
     assert_eq!(passed, [true, true, false], "{called:?}");
 }
+
+#[test]
+fn a_control_finds_each_students_leader_and_a_formula_gets_a_warning() {
+    let text = LESSON
+        .replace("level =", "personal = true\nlevel =")
+        .replace("crash:n1", "crash:leader")
+        .replacen("Five servers", "$n = 5$ servers", 1);
+    let (start, rest) = text.split_once("```predict").expect("it has a prediction");
+    let text = [start, rest.split_once("```").expect("that ends").1].concat();
+    let called = netsplit(&["check-lesson", &file_with("leader.md", &text)]);
+    assert!(
+        called.code == 0 && called.err.contains("warning: “$n = 5$” is shown as it is written"),
+        "{called:?}"
+    );
+    let one_server = text.replace("1s crash:leader", "1s crash:n1");
+    assert_eq!(netsplit(&["check-lesson", &file_with("one-server.md", &one_server)]).code, 3);
+}

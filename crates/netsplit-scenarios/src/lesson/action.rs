@@ -8,6 +8,7 @@ use netsplit_sim::history::Operation;
 use netsplit_sim::id::{Link, MessageId, NodeId, OrderName, TamperName, TimerName, WallId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::latency::Delay;
+use netsplit_sim::leader;
 use netsplit_sim::network::LinkModel;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
@@ -20,6 +21,11 @@ use crate::document::run_record::{Entry, RunRecord};
 use crate::document::written_form::cuts::parse_group as parse_cuts;
 use crate::open::open;
 
+/// Stands for the leader until an action is performed. No run has such a server, and [`LessonAction`] cannot get a
+/// variant for it without breaking its users.
+const LEADER: NodeId = NodeId::server(u16::MAX >> 1);
+const MOST_SIDES: usize = 8;
+
 /// An action applied to the system.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LessonAction {
@@ -31,7 +37,7 @@ pub enum LessonAction {
     Link(Vec<Link>, Change),
     /// Tampers with the next message to arrive on this link.
     Tamper(Link, TamperName),
-    /// An action that maps to one intervention regardless of the current state.
+    /// One intervention. `crash:leader` and `pause:leader` get their server from [`Self::interventions`].
     One(Intervention),
 }
 
@@ -62,13 +68,15 @@ impl LessonAction {
         let one = |what: Option<Intervention>, allowed| what.map(Self::One).ok_or(allowed);
         let node = || rest.parse::<NodeId>().ok();
         match verb {
-            "cut" => parse_cuts(rest)
-                .map(|links| Self::Cut(links.into_iter().collect()))
-                .ok_or("a wall has two sides, such as cut:n1,n2|n3 or cut:n1>n2"),
+            "cut" => cut(rest)
+                .map(Self::Cut)
+                .ok_or("a wall has two to eight sides, such as cut:n1,n2|n3, cut:n1|n2|n3 or cut:n1>n2"),
             "heal" if rest.is_empty() => Ok(Self::Heal),
-            "crash" => one(crash(rest), "expected crash:n1, crash:n1:unsynced or crash:n1:disk"),
+            "crash" => {
+                one(crash(rest), "expected crash:n1, crash:leader, crash:n1:unsynced or crash:n1:disk")
+            }
             "restart" => one(node().map(Intervention::Restart), "expected a server: restart:n1"),
-            "pause" => one(node().map(Intervention::Pause), "expected a server: pause:n1"),
+            "pause" => one(target(rest).map(Intervention::Pause), "expected pause:n1 or pause:leader"),
             "resume" => one(node().map(Intervention::Resume), "expected a server: resume:n1"),
             "clock" => one(clock(rest), "expected a server and an offset: clock:n1:+300ms"),
             "drift" => one(drift(rest), "expected a drift in parts per million: drift:n1:-20000"),
@@ -86,6 +94,11 @@ impl LessonAction {
         }
     }
 
+    /// Whether this action needs a protocol with a leader.
+    pub(super) fn is_for_the_leader(&self) -> bool {
+        matches!(self, Self::One(Intervention::Crash(LEADER, _) | Intervention::Pause(LEADER)))
+    }
+
     /// The interventions that perform this action at the cursor of `run`, whose record is `record`.
     pub fn interventions(&self, record: &RunRecord, run: &dyn Run) -> Vec<Intervention> {
         match self {
@@ -94,6 +107,12 @@ impl LessonAction {
             Self::Link(links, change) => links.iter().map(|link| changed(run, *link, *change)).collect(),
             Self::Tamper(link, how) => {
                 next_on(run, *link).map(|id| Intervention::Tamper(id, *how)).into_iter().collect()
+            }
+            Self::One(Intervention::Crash(LEADER, kind)) => {
+                Vec::from_iter(leader::of(run).map(|id| Intervention::Crash(id, *kind)))
+            }
+            Self::One(Intervention::Pause(LEADER)) => {
+                Vec::from_iter(leader::of(run).map(Intervention::Pause))
             }
             Self::One(what) => vec![what.clone()],
         }
@@ -142,6 +161,23 @@ fn next_on(run: &dyn Run, link: Link) -> Option<MessageId> {
     arriving.min_by_key(|flight| (flight.deliver_at, flight.id)).map(|flight| flight.id)
 }
 
+/// Every side is cut off from every other.
+fn cut(text: &str) -> Option<BTreeSet<Link>> {
+    let sides = Vec::from_iter(text.split('|').take(MOST_SIDES + 1));
+    if sides.len() <= 2 || sides.len() > MOST_SIDES {
+        return parse_cuts(text).map(BTreeSet::from_iter);
+    }
+    let mut links = BTreeSet::new();
+    for side in 1..sides.len() {
+        links.extend(parse_cuts(&[sides[side], "|", &sides[..side].join(",")].concat())?);
+    }
+    Some(links)
+}
+
+fn target(text: &str) -> Option<NodeId> {
+    if text == "leader" { Some(LEADER) } else { text.parse().ok() }
+}
+
 fn crash(text: &str) -> Option<Intervention> {
     let (node, kind) = text.split_once(':').unwrap_or((text, ""));
     let kind = match kind {
@@ -150,7 +186,7 @@ fn crash(text: &str) -> Option<Intervention> {
         "disk" => CrashKind::LoseDisk,
         _ => return None,
     };
-    Some(Intervention::Crash(node.parse().ok()?, kind))
+    Some(Intervention::Crash(target(node)?, kind))
 }
 
 fn clock(text: &str) -> Option<Intervention> {

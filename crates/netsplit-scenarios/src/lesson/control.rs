@@ -141,6 +141,15 @@ mod tests {
     }
 
     #[test]
+    fn a_cut_with_three_sides_separates_each_from_the_others() {
+        let links = |text| match Control::parse(text) {
+            Ok(Control::Do(LessonAction::Cut(links))) => links,
+            other => panic!("{text} gives {other:?}"),
+        };
+        assert_eq!(links("cut:n1|n2,n3|n4"), &links("cut:n1|n2,n3,n4") | &links("cut:n2,n3|n4"));
+    }
+
+    #[test]
     fn a_control_that_means_nothing_says_what_would() {
         for (text, allowed) in [
             ("set:W", "set:W=1"),

@@ -4,11 +4,10 @@
 use std::rc::Rc;
 
 use crate::conditions::regions::Regions;
-use crate::describe::Tone;
 use crate::extension::{FaultRule, Target};
 use crate::id::{NodeId, WallId};
 use crate::intervention::Scheduled;
-use crate::run::Status;
+use crate::leader;
 use crate::sorted::sorted;
 use crate::time::SimTime;
 
@@ -99,15 +98,9 @@ impl Timeline {
     }
 
     fn leader(&self) -> NodeId {
-        let (world, about) = (self.here.kernel(), self.about);
-        let leads = |role: u16| about.roles[usize::from(role)].tone == Tone::Lead;
-        let claim = |id: &NodeId| {
-            let roles = self.log.roles(*id).iter().filter(|(since, _)| since.step <= self.here.step());
-            let leads_now = world.status(*id) == Status::Up
-                && roles.clone().next_back().is_some_and(|(_, role)| leads(*role));
-            (leads_now, roles.rev().find(|(_, role)| leads(*role)).map(|(since, _)| *since))
-        };
-        world.topology().servers().rev().max_by_key(claim).unwrap_or(NodeId::server(0))
+        let world = self.here.kernel();
+        let servers = world.topology().servers().map(|id| (id, world.status(id), self.log.roles(id)));
+        leader::among(self.about, self.here.step(), servers)
     }
 }
 

@@ -4,8 +4,10 @@
 //! |---|---|
 //! | steps open, and the moments, participants and parameters that they name exist | `references.rs` |
 //! | exactly one choice comes true; a goal is met by its solution, and not by the untouched run | `claims.rs` |
+//! | the text has no LaTeX, which is only a warning | `formulas.rs` |
 
 mod claims;
+mod formulas;
 mod references;
 
 use std::rc::Rc;
@@ -22,6 +24,11 @@ pub fn errors(own: &OwnLesson) -> Vec<MarkdownError> {
 pub fn checks(own: Rc<OwnLesson>) -> impl Iterator<Item = Option<MarkdownError>> {
     let links = references::broken_links(&own).into_iter().map(Some);
     links.chain((0..own.lesson.blocks().count()).map(move |block| claims::problem(&own.lesson, block)))
+}
+
+/// What the author probably did not mean, although the lesson works.
+pub fn warnings(own: &OwnLesson) -> Vec<MarkdownError> {
+    formulas::warnings(own)
 }
 
 /// All problems.

@@ -104,7 +104,7 @@ fn at_line(line: usize, checked: Checked) -> Option<MarkdownError> {
 }
 
 /// The front matter and the introduction belong to the first step.
-fn line_in_step(own: &OwnLesson, step: usize, words: &str) -> usize {
+pub(super) fn line_in_step(own: &OwnLesson, step: usize, words: &str) -> usize {
     line_with(own.text(), if step == 0 { 1 } else { own.heading(step) }, words)
 }
 
@@ -150,7 +150,11 @@ fn check_control(control: &Control, record: &RunRecord) -> Checked {
         }
         Control::Step(step) => drop(open(record)?.seek_step(Step(*step))?),
         Control::Do(action) => {
-            for what in action.interventions(record, &*open(record)?) {
+            let wanted = action.interventions(record, &*open(record)?);
+            if wanted.is_empty() && action.is_for_the_leader() {
+                return Err("this protocol has no leader; name a server".into());
+            }
+            for what in wanted {
                 changed.insert(Scheduled { at: record.scenario.until, rank: u32::MAX, what }.into());
             }
         }
@@ -178,7 +182,7 @@ fn check_link(lesson: &Lesson, link: &Span) -> Checked {
 }
 
 /// All spans that a step shows, without the emphasis around them.
-fn spans_of(lesson: &Lesson, step: usize) -> Vec<&Span> {
+pub(super) fn spans_of(lesson: &Lesson, step: usize) -> Vec<&Span> {
     let intro = lesson.intro.iter().filter(|_| step == 0);
     intro.chain(&lesson.steps[step].body).flat_map(texts_of).flatten().flat_map(leaves_of).collect()
 }

@@ -84,6 +84,9 @@ fn Editor(props: &Props) -> Html {
             </div>
             <div class="lesson-problems" role="status" tabindex="0">
                 { verdict(draft, &problems, checked.is_complete) }
+                { for draft.read.iter().flat_map(|own| verify::warnings(own)).map(|MarkdownError { line, problem }| {
+                    html! { <p>{ say!("Line {line}: {problem}.", line, problem) }</p> }
+                }) }
                 if !is_stored { <p class="bad">{ say!("This browser does not keep drafts. Save the file before you leave.") }</p> }
             </div>
             { ways_to_hand_out(app, draft) }
