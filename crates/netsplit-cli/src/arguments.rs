@@ -23,7 +23,7 @@ use netsplit_sim::time::SimTime;
 use crate::duration;
 pub use ask::AskArguments;
 pub use check::CheckArguments;
-pub use check_solution::SolutionArguments;
+pub use check_solution::{SolutionArguments, TotalsFormat};
 pub use export::{ExportArguments, Format};
 pub(crate) use fault::PHASE;
 pub use find::FindArguments;

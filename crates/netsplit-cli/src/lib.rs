@@ -37,6 +37,7 @@ mod part_table;
 mod progress;
 mod report;
 mod requirement;
+mod roll;
 mod search_report;
 mod source;
 mod staleness;

@@ -5,10 +5,45 @@ use std::collections::BTreeMap;
 use netsplit_scenarios::exercise::Exercise;
 use netsplit_words::say;
 
+use crate::class_list::{ClassList, Origin};
 use crate::handed_in::{NoStudents, Paper, Sheet, Submission};
+use crate::identical;
 
-/// Lists the students of these named files. Those of different files are one student only if name and id agree.
-pub fn students(files: &[(&str, &Paper)]) -> Vec<Submission> {
+/// Who has handed in what.
+#[derive(Clone, Debug, Default)]
+pub struct Roll {
+    /// One entry for each row of the marks.
+    pub students: Vec<Submission>,
+    /// The work that the class list did not match by itself, even if the teacher has assigned it since.
+    pub unmatched: Vec<Unmatched>,
+    /// The members of the class list who have no work.
+    pub missing: Vec<usize>,
+}
+
+/// Work that matches nobody in the class list, or several.
+#[derive(Clone, Debug)]
+pub struct Unmatched {
+    /// Its key in [`ClassList::assigned`].
+    pub origin: Origin,
+    /// What it is signed with.
+    pub name: String,
+    /// The name of its file.
+    pub file: String,
+}
+
+/// Lists the students of these named files.
+pub fn roll(files: &[(&str, &Paper)], list: Option<&ClassList>) -> Roll {
+    let mut roll = match list {
+        Some(list) => matched(files, list),
+        None => Roll { students: unlisted(files), ..Roll::default() },
+    };
+    note_shared_ids(&mut roll.students);
+    identical::note(&mut roll.students);
+    roll
+}
+
+/// Without a list, the students of different files are one student only if name and id agree.
+fn unlisted(files: &[(&str, &Paper)]) -> Vec<Submission> {
     let (mut students, mut known) = (Vec::<Submission>::new(), BTreeMap::new());
     for (number, (file, paper)) in files.iter().copied().enumerate() {
         for student in of_file(file, paper, files.len() > 1) {
@@ -18,28 +53,69 @@ pub fn students(files: &[(&str, &Paper)]) -> Vec<Submission> {
             if first == number || student.known_as.id.is_empty() {
                 students.push(student);
             } else {
-                students[place].add(student);
-                students[place].doubts.push(say!(
-                    "{other} and {file} were taken as one student’s",
-                    other,
-                    file
-                ));
+                merge((&mut students[place], other), (student, file));
             }
         }
     }
-    note_shared_ids(&mut students);
     students
 }
 
-/// Among several files, one without any work is somebody's essay, and its lines are not students.
+/// The members in the order of the list, and then the work that is nobody's.
+fn matched(files: &[(&str, &Paper)], list: &ClassList) -> Roll {
+    let (mut roll, mut owned) = (Roll::default(), BTreeMap::<usize, (Submission, &str)>::new());
+    for (number, (file, paper)) in files.iter().copied().enumerate() {
+        let students = of_file(file, paper, files.len() > 1);
+        let own_file = (students.len() == 1).then_some(file);
+        for (position, mut student) in students.into_iter().enumerate() {
+            let (origin, found) = ((number, position), list.owner(&student, own_file));
+            if found.is_none() {
+                roll.unmatched.push(Unmatched { origin, name: student.name.clone(), file: file.to_owned() });
+            }
+            let owner = found.or(list.assigned.get(&origin).copied());
+            let Some((owner, member)) = owner.and_then(|at| Some((at, list.members.get(at)?))) else {
+                student.is_unmatched = true;
+                student.doubts.push(say!("this matches nobody in the class list").to_owned());
+                roll.students.push(student);
+                continue;
+            };
+            (student.listed_name, student.known_as) = (Some(member.name.clone()), member.known_as.clone());
+            if let Some((known, other)) = owned.get_mut(&owner) {
+                merge((known, other), (student, file));
+            } else {
+                owned.insert(owner, (student, file));
+            }
+        }
+    }
+    roll.missing = (0..list.members.len()).filter(|member| !owned.contains_key(member)).collect();
+    roll.students.splice(..0, owned.into_values().map(|(student, _)| student));
+    roll
+}
+
+fn merge((known, other): (&mut Submission, &str), (mut student, file): (Submission, &str)) {
+    // An unreadable file must not hide the readable one.
+    if !known.has_answers() && known.script.is_none() {
+        std::mem::swap(known, &mut student);
+    }
+    known.add(student);
+    known.doubts.push(say!("{other} and {file} were taken as one student’s", other, file));
+}
+
+/// Among several files, one without any work is somebody's essay, and the lines around one link are a letter.
 fn of_file(file: &str, paper: &Paper, is_one_of_several: bool) -> Vec<Submission> {
-    let has_work = |it: &Submission| it.has_answers() || it.script.is_some() || it.error.is_some();
-    match &paper.students[..] {
-        all if all.is_empty() || is_one_of_several && !all.iter().any(has_work) => {
+    let has_work = |it: &&Submission| it.has_answers() || it.script.is_some();
+    let with_work = Vec::from_iter(paper.students.iter().filter(has_work));
+    match (&paper.students[..], &with_work[..]) {
+        ([Submission { error: Some(error), .. }], _) => vec![Submission::unreadable(file, error.clone())],
+        (all, []) if all.is_empty() || is_one_of_several => {
             vec![Submission::unreadable(file, NoStudents.to_string())]
         }
-        [one] => vec![signed(one.clone(), file)],
-        all => all.to_vec(),
+        ([one], _) => vec![signed(one.clone(), file)],
+        (_, [one]) if is_one_of_several && paper.layout.is_none() => vec![signed((*one).clone(), file)],
+        (all, _) => {
+            let named =
+                |it: &Submission| if it.sheet.is_some() { signed(it.clone(), file) } else { it.clone() };
+            all.iter().map(named).collect()
+        }
     }
 }
 
@@ -51,9 +127,9 @@ fn signed(mut student: Submission, file: &str) -> Submission {
     let stem = file.rsplit_once('.').map_or(file, |(stem, _)| stem);
     student.known_as.id = student.name;
     student.name = sheet.signature.as_deref().or(sheet.student.as_deref()).unwrap_or(stem).to_owned();
-    let address =
-        [&student.known_as.id, &student.name].into_iter().find(|it| it.contains('@') && !it.contains(' '));
-    student.known_as.mail = address.cloned().unwrap_or_default();
+    let words = [&student.known_as.id, &student.name].map(|it| it.split([' ', ',', ';', '<', '>', '(', ')']));
+    let address = words.into_iter().flatten().find(|word| word.contains('@'));
+    student.known_as.mail = address.unwrap_or_default().trim_end_matches('.').to_owned();
     student
 }
 

@@ -4,14 +4,17 @@ use std::io::{self, Write};
 
 use crate::row;
 use crate::total::{Assignment, Total};
+use crate::user_key::UserKey;
 
 /// The columns of the file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Gradebook {
-    /// For spreadsheets, and for gradebooks such as Moodle's that ask what each column means.
+    /// Every student with all figures and notes, for spreadsheets.
     Plain,
     /// Canvas demands its own first columns, and takes each further one for an assignment.
     Canvas,
+    /// A new grade item in Moodle has a maximum of 100. Students without this key are left out.
+    Moodle(UserKey),
 }
 
 impl Gradebook {
@@ -35,6 +38,7 @@ impl Gradebook {
                 write(&["Student", "ID", "SIS User ID", "SIS Login ID", "Section", assignment.title()], out)?;
                 write(&["Points Possible", "", "", "", "", &assignment.most_points().to_string()], out)
             }
+            Self::Moodle(key) => write(&[key.header(), "student", assignment.title()], out),
         }
     }
 
@@ -50,12 +54,17 @@ impl Gradebook {
                 out,
             ),
             Self::Canvas => write(&[name, &ids.canvas, &ids.id, &ids.mail, "", &points], out),
+            Self::Moodle(key) => {
+                let percent = 100.0 * total.points as f64 / assignment.most_points() as f64;
+                let user = key.value(ids).filter(|_| !total.is_unmatched);
+                user.map_or(Ok(()), |user| write(&[user, name, &format!("{percent:.2}")], out))
+            }
         }
     }
 }
 
 /// A German spreadsheet splits this file at semicolons, so what follows one must not be a formula either.
-fn write(cells: &[&str], out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn write(cells: &[&str], out: &mut dyn Write) -> io::Result<()> {
     let as_text = |cell: &&str| {
         Vec::from_iter(cell.replace(char::is_control, " ").split(';').map(row::harmless)).join(";")
     };

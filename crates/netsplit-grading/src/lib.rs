@@ -4,19 +4,25 @@
 //! |---|---|
 //! | reading exports, lists and answer sheets | [`handed_in`] |
 //! | the students of several files, and what they worked on | [`class`] |
+//! | matching them with the platform's list | [`class_list`] |
 //! | the marks for a lesson | [`marks`], [`predictions`] |
 //! | the grade for an exercise | [`attempts`] |
 //! | one student's points | [`total`] |
-//! | files for a gradebook | [`gradebook`], [`row`] |
+//! | written answers, by question | [`answers`] |
+//! | files for a gradebook | [`gradebook`], [`user_key`], [`row`] |
 //!
 //! Whatever replays a run is `async`, in the sense of `netsplit_scenarios::pausing`.
 #![warn(missing_docs)]
 
+pub mod answers;
 pub mod attempts;
 pub mod class;
+pub mod class_list;
 pub mod gradebook;
 pub mod handed_in;
+mod identical;
 pub mod marks;
 pub mod predictions;
 pub mod row;
 pub mod total;
+pub mod user_key;

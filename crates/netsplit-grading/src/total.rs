@@ -27,6 +27,8 @@ pub struct Total {
     pub name: String,
     /// The student's ids.
     pub known_as: Ids,
+    /// Set if the student is not in the class list.
+    pub(crate) is_unmatched: bool,
     /// At most [`Assignment::most_points`].
     pub points: usize,
     /// The number of correct predictions; `None` if none were handed in.
@@ -76,8 +78,9 @@ impl Assignment {
     /// Grades a student. Whatever is wrong with the submission becomes a note.
     pub async fn total(&self, student: &Submission) -> Total {
         let (name, known_as, notes) =
-            (student.name.clone(), student.known_as.clone(), student.doubts.clone());
-        let mut total = Total { name, known_as, notes, ..Total::default() };
+            (student.shown_name().to_owned(), student.known_as.clone(), student.doubts.clone());
+        let mut total =
+            Total { name, known_as, is_unmatched: student.is_unmatched, notes, ..Total::default() };
         match self {
             Self::Lesson(key) => total.add_lesson(key, student).await,
             Self::Exercise(exercise, seed) => total.add_exercise(exercise, *seed, student).await,

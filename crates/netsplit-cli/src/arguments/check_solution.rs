@@ -3,7 +3,6 @@
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
-use netsplit_grading::gradebook::Gradebook;
 
 /// Selects the links and the goals to check.
 #[derive(Args, Debug)]
@@ -46,24 +45,26 @@ pub struct SolutionArguments {
     #[arg(long, value_name = "FORMAT", num_args = 0..=1, require_equals = true, default_missing_value = "plain")]
     #[arg(conflicts_with_all = ["goal", "student"])]
     pub totals: Option<TotalsFormat>,
+    /// With --totals: the platform's list of participants, or an export of its gradebook, as CSV
+    #[arg(long, value_name = "FILE", requires = "totals")]
+    pub class_list: Option<PathBuf>,
+    /// Give work that matches nobody in the class list to a student: its signature or file name, and the student's
+    /// address, id or name; may be repeated
+    #[arg(long, value_name = "WORK=STUDENT", requires = "class_list")]
+    pub assign: Vec<String>,
 }
 
 /// The columns of `--totals`.
 #[derive(Clone, Copy, Debug, ValueEnum)]
 pub enum TotalsFormat {
-    /// For Moodle and spreadsheets
+    /// All figures and notes, for spreadsheets
     Plain,
     /// For the gradebook of Canvas
     Canvas,
-}
-
-impl From<TotalsFormat> for Gradebook {
-    fn from(format: TotalsFormat) -> Self {
-        match format {
-            TotalsFormat::Plain => Self::Plain,
-            TotalsFormat::Canvas => Self::Canvas,
-        }
-    }
+    /// For the gradebook of Moodle: percentages, without rows that would stop its import
+    Moodle,
+    /// The written answers instead of the marks, with one row per answer
+    Answers,
 }
 
 pub(super) const HELP: &str = "\
@@ -78,7 +79,8 @@ merges, and the titles and totals that were skipped. The best attempt at each go
 
 An answer sheet is checked again: its goals by running their links, its predictions against the lesson.
 
-With --totals, a goal is one point, and the exit code is 0 only if everybody has full marks.
+With --totals, a goal is one point, and the exit code is 0 only if everybody has full marks. Standard error names
+rows that would stop an import and, with --class-list, the students who are missing.
 
 With --exercise, only the student's code is taken from a link. It passes if a search finds no failure in the
 exercise's number of runs; otherwise a link to the shrunk failing run is printed.
@@ -88,6 +90,7 @@ Examples:
   netsplit check-solution --lesson first-cut --goal two-leaders '#s=z1.…'
   netsplit check-solution --file answers.csv --csv > marks.csv
   netsplit check-solution --file answers.csv --totals > gradebook.csv
+  netsplit check-solution --file answers.csv --class-list participants.csv --totals=moodle > moodle.csv
   netsplit check-solution --file links.txt --lesson cap
   netsplit check-solution --file sheet-of-ada.md --student ada
   netsplit check-solution --exercise exercise.json --file answers.csv --csv > marks.csv

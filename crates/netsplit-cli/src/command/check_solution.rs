@@ -28,7 +28,7 @@ pub(super) fn check_solution(
     err: &mut dyn Write,
 ) -> Result<Exit> {
     if let Some(format) = arguments.totals {
-        return totals(arguments, format.into(), out, err);
+        return totals(arguments, format, out, err);
     }
     if let Some(exercise) = &arguments.exercise {
         return grade_class(arguments, exercise, out, err);

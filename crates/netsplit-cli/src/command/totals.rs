@@ -3,30 +3,41 @@
 use std::io::Write;
 
 use anyhow::{Context, Result};
-use netsplit_grading::class;
 use netsplit_grading::gradebook::Gradebook;
 use netsplit_grading::handed_in::Submission;
 use netsplit_grading::predictions::AnswerKey;
 use netsplit_grading::total::Assignment;
+use netsplit_grading::user_key::UserKey;
+use netsplit_grading::{answers, class};
 use netsplit_scenarios::lesson::find;
 use netsplit_scenarios::pausing::finish;
 
 use super::{check_lesson, grade};
-use crate::arguments::SolutionArguments;
+use crate::arguments::{SolutionArguments, TotalsFormat};
 use crate::driver::drive;
 use crate::exit::Exit;
-use crate::handed_in;
+use crate::{diagnostics, roll};
 
 pub(super) fn totals(
     arguments: &SolutionArguments,
-    gradebook: Gradebook,
+    format: TotalsFormat,
     out: &mut dyn Write,
     err: &mut dyn Write,
 ) -> Result<Exit> {
-    let papers = handed_in::all(arguments, err)?;
-    let students =
-        class::students(&Vec::from_iter(papers.iter().map(|(file, paper)| (file.as_str(), paper))));
-    let assignment = assignment(arguments, &students)?;
+    let students = roll::students(arguments, err)?;
+    let (assignment, key) = (assignment(arguments, &students)?, UserKey::of(&students));
+    let gradebook = match format {
+        TotalsFormat::Plain => Gradebook::Plain,
+        TotalsFormat::Canvas => Gradebook::Canvas,
+        TotalsFormat::Moodle => Gradebook::Moodle(key),
+        TotalsFormat::Answers => {
+            answers::write_csv(&answers::by_question(&assignment, &students), out)?;
+            return Ok(Exit::Fine);
+        }
+    };
+    if let Some(warning) = key.warning(&students) {
+        writeln!(err, "netsplit: {}", diagnostics::visible(&warning))?;
+    }
     match &assignment {
         Assignment::Lesson(key) => writeln!(err, "netsplit: grading the lesson {}", key.lesson.name)?,
         Assignment::Exercise(_, seed) => writeln!(err, "netsplit: grading with --seed {seed}")?,

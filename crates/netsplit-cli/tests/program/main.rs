@@ -28,6 +28,7 @@ mod review_claims;
 mod reviewing;
 mod running;
 mod saved;
+mod sheets;
 mod shell;
 mod solving;
 mod summing_up;

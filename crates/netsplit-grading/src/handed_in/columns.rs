@@ -9,7 +9,9 @@ use super::headers::roles;
 use super::identity::Identity;
 use super::not_students::is_placeholder;
 use super::table::Row;
-use super::{Corrections, Ids, Layout, Rows, Submission, answer_columns, header_row, sheet, shortened};
+use super::{
+    Corrections, Ids, Layout, Rows, Submission, answer_columns, header_row, sheet, shortened, written,
+};
 
 /// Synthetic rows that learning platforms add.
 const NOBODY: &[&str] = &["overall average", "gesamtdurchschnitt", "points possible"];
@@ -93,6 +95,7 @@ impl Columns {
         let answers = self.layout.answers.iter().map(|column| row.cell(*column));
         found.ticked_goals = answers.clone().map(sheet::ticked_goals).sum();
         found.predictions = answers.clone().flat_map(sheet::predictions).collect();
+        found.answers = answers.clone().flat_map(written::read).collect();
         if found.links.is_empty() {
             found.words = answers.map(plain).collect::<Vec<_>>().join(" ").trim().to_owned();
         }

@@ -9,8 +9,10 @@ mod identity;
 mod list;
 mod not_students;
 mod sheet;
+mod sheets_in_text;
 mod submission;
 mod table;
+mod written;
 
 use netsplit_words::say;
 use thiserror::Error;
@@ -18,6 +20,7 @@ use thiserror::Error;
 pub use identity::Ids;
 pub use sheet::{Predicted, Sheet};
 pub use submission::{Submission, fragment_of};
+pub use written::WrittenAnswer;
 
 /// The contents of a file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -74,15 +77,22 @@ struct Rows {
     skipped: Vec<String>,
 }
 
-/// Reads a table, a list or an answer sheet.
+/// Reads a table, a list or answer sheets.
 pub fn read(text: &str, corrections: &Corrections) -> Paper {
-    if sheet::is_one(text) {
-        return Paper::of(sheet::read(text));
+    if let Some(reason) = sheets_in_text::why_unreadable(text) {
+        return Paper::of(Submission::unreadable("", reason.to_owned()));
+    }
+    if let Some(students) = sheets_in_text::find(text) {
+        return Paper { students, ..Paper::default() };
     }
     let text = not_students::without_leading_comments(text);
     let table = table::read(text).and_then(|table| columns::read(table, corrections));
     let rows = table.unwrap_or_else(|| list::read(text));
     let layout = rows.layout.clone();
+    // Any prose can be read as a list of names.
+    if layout.is_none() && !rows.submissions.iter().any(Submission::has_answers) {
+        return Paper::default();
+    }
     let (students, mut notes) = identity::students(rows, corrections.student);
     if layout.is_some() && !students.iter().any(Submission::has_answers) {
         notes.push(
@@ -107,7 +117,9 @@ pub fn is_for_grading(text: &str) -> bool {
     let Paper { students, layout, .. } = read(text, &Corrections::default());
     let with_work =
         students.iter().filter(|it| it.lesson().or_else(|| it.packed_exercise()).is_some()).count();
-    sheet::is_one(text) || with_work > 1 || with_work == 1 && layout.is_some_and(|it| it.header_row > 0)
+    students.iter().any(|it| it.sheet.is_some())
+        || with_work > 1
+        || with_work == 1 && layout.is_some_and(|it| it.header_row > 0)
 }
 
 impl Paper {

@@ -1,9 +1,11 @@
 //! Parses an answer sheet written by the page.
 
+use std::collections::BTreeSet;
+
 use netsplit_scenarios::input::links_in_text::{TextSegment, parts};
 use netsplit_scenarios::link::fragment::{Fragment, parse_fragment};
 
-use super::Submission;
+use super::{Submission, written};
 
 /// What an answer sheet says about itself.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -31,24 +33,6 @@ pub struct Predicted {
     pub lesson: Option<String>,
 }
 
-/// Whether the text is an answer sheet. A comment above a table looks like a sheet's heading, so a sheet must also
-/// have a prediction, or a link that is laid out as the page does it.
-pub(super) fn is_one(text: &str) -> bool {
-    let has_prediction = || !predictions(text).is_empty();
-    let is_sheet_link = |pair: &[TextSegment]| match pair {
-        [TextSegment::Words(above), TextSegment::Link(_)] => ends_in_caption(above),
-        _ => false,
-    };
-    text.trim_start().starts_with("# ") && (has_prediction() || parts(text).windows(2).any(is_sheet_link))
-}
-
-/// Whether the text before a link ends with a met goal or a section heading, and then `<` on a new line.
-fn ends_in_caption(words: &str) -> bool {
-    let mut lines = words.lines().rev().map(str::trim).filter(|line| !line.is_empty());
-    lines.next().is_some_and(|line| line.starts_with('<'))
-        && lines.next().is_some_and(|line| line.starts_with("- [x] ") || line.starts_with("## "))
-}
-
 fn linked(part: TextSegment) -> Option<(String, Fragment)> {
     let TextSegment::Link(link) = part else { return None };
     let fragment = parse_fragment(link.split_once('#')?.1).ok()?;
@@ -64,18 +48,22 @@ pub(super) fn read(text: &str) -> Submission {
         student: links.iter().find_map(|(_, fragment)| fragment.student.clone()),
         signature: in_backticks(text).find_map(|part| part.strip_prefix("name = ")).map(str::to_owned),
     };
-    Submission {
+    let mut found = Submission {
         name: sheet.student.clone().or(sheet.signature.clone()).unwrap_or_default(),
-        links: links.into_iter().filter(|(_, it)| it.goal.is_some()).map(|(link, _)| link).collect(),
         predictions: predictions(text),
+        answers: written::read(text),
         ticked_goals: ticked_goals(text),
         sheet: Some(sheet),
         ..Submission::default()
-    }
+    };
+    links.into_iter().filter(|(_, it)| it.goal.is_some()).for_each(|(link, _)| found.add_link(link));
+    found
 }
 
+/// A sheet that was pasted twice ticks each goal twice.
 pub(super) fn ticked_goals(text: &str) -> usize {
-    text.matches("- [x] ").count()
+    let goals = text.split("- [x] ").skip(1).map(|rest| rest.split(['\n', '<']).next());
+    BTreeSet::from_iter(goals).len()
 }
 
 pub(super) fn predictions(text: &str) -> Vec<Predicted> {

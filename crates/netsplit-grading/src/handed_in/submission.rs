@@ -5,7 +5,7 @@ use netsplit_scenarios::link::fragment::{Fragment, parse_fragment};
 use netsplit_words::say;
 
 use super::identity::Identity;
-use super::{Ids, Predicted, Sheet, shortened};
+use super::{Ids, Predicted, Sheet, WrittenAnswer, shortened};
 
 /// One student's submission.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -18,9 +18,17 @@ pub struct Submission {
     pub links: Vec<String>,
     /// The predictions of an answer sheet, which may have been pasted into a form.
     pub predictions: Vec<Predicted>,
+    /// The written answers of such a sheet.
+    pub answers: Vec<WrittenAnswer>,
     /// Set if the file is an answer sheet.
     pub sheet: Option<Sheet>,
-    /// How many goals that sheet says were met.
+    /// The name in the class list. The one above stays, since a personal seed may come from it.
+    pub(crate) listed_name: Option<String>,
+    /// Set if there is a class list, and this is nobody in it.
+    pub(crate) is_unmatched: bool,
+    /// The students that the links of further sheets name, if those were merged into this one.
+    pub(super) further_students: Vec<Option<String>>,
+    /// How many goals the sheet says were met.
     pub(crate) ticked_goals: usize,
     /// Set if the file is a script.
     pub(crate) script: Option<String>,
@@ -32,7 +40,7 @@ pub struct Submission {
     /// The row of the table, if the file is one.
     pub(super) cells: Vec<String>,
     /// All identifiers in the file other than the name.
-    pub(super) ids: Vec<String>,
+    pub(crate) ids: Vec<String>,
     /// The submitted text, if there is no link.
     pub(super) words: String,
 }
@@ -56,6 +64,11 @@ impl Submission {
     /// A file that cannot be read. It gets a row, so that its student is not overlooked.
     pub fn unreadable(file: &str, error: String) -> Self {
         Self { name: file.to_owned(), error: Some(error), ..Self::default() }
+    }
+
+    /// The name for the teacher.
+    pub fn shown_name(&self) -> &str {
+        self.listed_name.as_ref().unwrap_or(&self.name)
     }
 
     pub(crate) fn has_answers(&self) -> bool {
@@ -89,6 +102,9 @@ impl Submission {
     /// The student whose seed a run must use: the one that its link names, if the file lists that id for this
     /// student, and otherwise the student's name. This prevents submitting another student's run.
     pub(crate) fn owner_of_seed<'a>(&'a self, said: Option<&'a str>) -> Option<&'a str> {
+        if self.further_students.iter().any(|student| student.as_deref() == said) {
+            return said;
+        }
         if let Some(sheet) = &self.sheet {
             return sheet.student.as_deref();
         }
@@ -110,7 +126,14 @@ impl Submission {
     /// Merges another submission by the same student.
     pub(crate) fn add(&mut self, other: Self) {
         other.links.into_iter().for_each(|link| self.add_link(link));
-        self.predictions.extend(other.predictions);
+        extend_without_duplicates(&mut self.predictions, other.predictions);
+        extend_without_duplicates(&mut self.answers, other.answers);
+        match (&self.sheet, other.sheet) {
+            (Some(sheet), Some(further)) if sheet.student != further.student => {
+                self.further_students.push(further.student);
+            }
+            _ => {}
+        }
         if self.words.is_empty() {
             self.words = other.words;
         }
@@ -123,5 +146,13 @@ impl Submission {
             self.name = student.unwrap_or_default();
         }
         self
+    }
+}
+
+fn extend_without_duplicates<T: PartialEq>(known: &mut Vec<T>, more: Vec<T>) {
+    for item in more {
+        if !known.contains(&item) {
+            known.push(item);
+        }
     }
 }

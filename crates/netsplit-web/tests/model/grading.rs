@@ -1,6 +1,7 @@
 //! The answer sheets that the page writes, graded on the page.
 
 use netsplit_grading::gradebook::Gradebook;
+use netsplit_grading::user_key::UserKey;
 use netsplit_web::browser::frame::Again;
 use netsplit_web::state::grading::{Class, TeachersCopy};
 use netsplit_web::state::model::Model;
@@ -93,5 +94,28 @@ fn a_point_that_needed_no_work_says_so() {
     assert_eq!(
         marks(&[&text], &[handed_in(&link_to(&text), "Ada", |_| {})]),
         ["Ada,Ada,,1,1,0,0,the point is only for handing in; written answers may be blank"]
+    );
+}
+
+#[test]
+fn a_class_list_among_the_files_names_the_rows_and_takes_the_teachers_decisions() {
+    let text = asking(&["Why?", "How?"]);
+    let mut class = Class::new(TeachersCopy::all(&opened("", "", true), &[&text]), 1);
+    class.add(&[
+        file("participants.csv", "First name,Last name,Email address\nAda,Lovelace,a@b.org\nDi,Ng,d@b.org\n"),
+        handed_in(&link_to(&text), "Lovelace, Ada", |it| answer(it, 1, "**So**,\n\n> =1+1")),
+        handed_in(&link_to(&text), "me", cause_an_election),
+    ]);
+    let for_moodle = |class: &mut Class| {
+        while class.advance() == Again::Yes {}
+        class.csv(Gradebook::Moodle(UserKey::Mail)).expect("memory takes it")
+    };
+    let ada = "Email address,student,A leader alone\na@b.org,Ada Lovelace,0.00\n";
+    assert_eq!(for_moodle(&mut class), ada);
+    class.assign((1, 0), Some(1));
+    assert_eq!(for_moodle(&mut class), [ada, "d@b.org,Di Ng,100.00\n"].concat());
+    assert_eq!(
+        class.answers_csv().expect("memory takes it"),
+        "step,question,student,id,email,answer\nYour turn,How?,Ada Lovelace,a@b.org,a@b.org,\"**So**,  > =1+1\"\n"
     );
 }

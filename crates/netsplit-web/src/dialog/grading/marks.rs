@@ -2,6 +2,8 @@
 
 use netsplit_grading::gradebook::Gradebook;
 use netsplit_grading::total::{Assignment, GradedRun, Total};
+use netsplit_grading::user_key::UserKey;
+use netsplit_view::format;
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, classes, html};
 
@@ -70,10 +72,17 @@ fn row(page: &str, total: &Total, has_predictions: bool) -> Html {
 }
 
 fn foot(class: &Class, assignment: &Assignment, send: &Callback<Command>) -> Html {
-    let (done, all) = (class.totals.len(), class.students.len());
+    let (done, all) = (class.totals.len(), class.roll.students.len());
+    let key = UserKey::of(&class.roll.students);
     let command = |look, words, command: Command| button(look, words, send.reform(move |_| command.clone()));
     html! {
         <div class="grading-tools grading-foot">
+            if let Some(warning) = key.warning(&class.roll.students) {
+                <p class="work-warning" tabindex="0">
+                    { format::capital(&warning) }{ "." }
+                    if class.list.is_none() { { " " }{ say!("Add your platform’s list of participants to match them.") } }
+                </p>
+            }
             <p role="status">
                 { say!("Students graded: {done} of {all}.", done, all) }
                 if let Assignment::Exercise(_, seed) = assignment { { " " }{ say!("Seed of the search: {seed}.", seed = seed.to_string()) } }
@@ -83,6 +92,7 @@ fn foot(class: &Class, assignment: &Assignment, send: &Callback<Command>) -> Htm
                 { command(ButtonStyle::Framed, if class.is_stopped { say!("Continue") } else { say!("Stop") }, Command::Stop(!class.is_stopped)) }
             }
             if done == all || class.is_stopped {
+                { command(ButtonStyle::Framed, say!("Save for Moodle"), Command::Save(Gradebook::Moodle(key))) }
                 { command(ButtonStyle::Framed, say!("Save for Canvas"), Command::Save(Gradebook::Canvas)) }
                 { command(ButtonStyle::Primary, say!("Save the marks"), Command::Save(Gradebook::Plain)) }
             }

@@ -1,11 +1,15 @@
 //! Grading a class: its files, what they are graded against, and the marks.
 
+mod answers;
+mod class_list;
 mod layout;
 mod marks;
 
 use std::cell::{Cell, RefCell};
+use std::io;
 use std::rc::Rc;
 
+use netsplit_grading::class_list::Origin;
 use netsplit_grading::gradebook::Gradebook;
 use netsplit_grading::handed_in::Corrections;
 use netsplit_words::say;
@@ -47,6 +51,7 @@ impl PartialEq for Props {
 struct Grading {
     class: Rc<RefCell<Class>>,
     slices: SliceLoop,
+    shows_answers: bool,
 }
 
 #[derive(Clone)]
@@ -56,8 +61,12 @@ enum Command {
     /// The entry of the list of copies.
     Choose(usize),
     Correct(usize, Corrections),
+    /// Work, and the member of the class list whose it is.
+    Assign(Origin, Option<usize>),
+    ShowAnswers(bool),
     Stop(bool),
     Save(Gradebook),
+    SaveAnswers,
 }
 
 impl Component for Grading {
@@ -68,7 +77,7 @@ impl Component for Grading {
         let Props { app, files } = ctx.props();
         let class = app.kept::<RefCell<Class>>();
         // Files that are dropped on the page, and not on this dialog, are another class.
-        if files.is_empty() && !class.borrow().files.is_empty() {
+        if files.is_empty() && !class.borrow().is_empty() {
             class.borrow_mut().offer(copies(app));
         } else {
             class.replace(Class::new(copies(app), browser::fresh_seed()));
@@ -84,7 +93,7 @@ impl Component for Grading {
             again
         });
         slices.start();
-        Self { class, slices }
+        Self { class, slices, shows_answers: false }
     }
 
     fn changed(&mut self, ctx: &Context<Self>, _before: &Props) -> bool {
@@ -103,7 +112,10 @@ impl Component for Grading {
             }
             Command::Correct(file, corrections) => class.correct(file, corrections),
             Command::Stop(is_stopped) => class.is_stopped = is_stopped,
-            Command::Save(gradebook) => save_marks(app, class, gradebook),
+            Command::Assign(work, member) => class.assign(work, member),
+            Command::ShowAnswers(shows_answers) => self.shows_answers = shows_answers,
+            Command::Save(gradebook) => save_csv(app, file_name(gradebook), class.csv(gradebook)),
+            Command::SaveAnswers => save_csv(app, "answers.csv", class.answers_csv()),
         }
         self.slices.start();
         true
@@ -111,22 +123,30 @@ impl Component for Grading {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let (class, send) = (self.class.borrow(), ctx.link().callback(|command| command));
+        let questions = class.questions();
         html! {
             <>
                 <div class="grading-tools">
                     { choice_of_copy(&class, &send) }
+                    if !questions.is_empty() { { choice_of_view(self.shows_answers, &send) } }
                     { chooser(&ctx.props().app) }
-                    if !class.files.is_empty() { { button(ButtonStyle::Framed, say!("Remove the files"), send.reform(|_| Command::Clear)) } }
+                    if !class.is_empty() { { button(ButtonStyle::Framed, say!("Remove the files"), send.reform(|_| Command::Clear)) } }
                 </div>
                 if let Some(problem) = &class.problem { <p class="work-warning" role="alert">{ problem }</p> }
-                if class.files.is_empty() {
+                if class.is_empty() {
                     <p class="grading-drop">
                         { say!("Drop your students’ answer sheets here, or the CSV export of a quiz or a form with \
-                                their links. Nothing leaves this browser.") }
+                                their links. Add your platform’s list of participants, so that the marks import at once. \
+                                Nothing leaves this browser.") }
                     </p>
+                } else if self.shows_answers && !questions.is_empty() {
+                    { answers::draw(&questions, class.roll.students.len(), &send) }
                 } else {
-                    <div class="grading-files">{ for class.files.iter().enumerate().filter_map(|(number, file)| layout::draw(number, file, &send)) }</div>
-                    { marks::draw(&class, &send) }
+                    <div class="grading-files">
+                        { class_list::draw(&class, &send) }
+                        { for class.files.iter().enumerate().filter_map(|(number, file)| layout::draw(number, file, &send)) }
+                    </div>
+                    if !class.files.is_empty() { { marks::draw(&class, &send) } }
                 }
             </>
         }
@@ -145,6 +165,11 @@ fn choice_of_copy(class: &Class, send: &Callback<Command>) -> Html {
     list(say!("Grade against"), &labels, shown.unwrap_or(0), send.reform(Command::Choose))
 }
 
+fn choice_of_view(shows_answers: bool, send: &Callback<Command>) -> Html {
+    let views = [say!("Marks"), say!("Written answers")].map(str::to_owned);
+    list(say!("Show"), &views, shows_answers.into(), send.reform(|entry| Command::ShowAnswers(entry == 1)))
+}
+
 fn chooser(app: &AppHandle) -> Html {
     let app = app.clone();
     let onchange = move |event: Event| {
@@ -156,9 +181,16 @@ fn chooser(app: &AppHandle) -> Html {
     html! { <label class="button framed file">{ say!("Add files") }<input type="file" class="unseen" multiple=true {onchange} /></label> }
 }
 
-fn save_marks(app: &AppHandle, class: &Class, gradebook: Gradebook) {
-    let name = if gradebook == Gradebook::Canvas { "marks-canvas.csv" } else { "marks.csv" };
-    match class.csv(gradebook) {
+const fn file_name(gradebook: Gradebook) -> &'static str {
+    match gradebook {
+        Gradebook::Plain => "marks.csv",
+        Gradebook::Canvas => "marks-canvas.csv",
+        Gradebook::Moodle(_) => "marks-moodle.csv",
+    }
+}
+
+fn save_csv(app: &AppHandle, name: &str, csv: io::Result<String>) {
+    match csv {
         // Without the byte order mark, Excel garbles names with accents.
         Ok(csv) => save::text(app, name, &["\u{feff}", &csv].concat(), "text/csv"),
         Err(error) => app.send(Msg::Warn(error.to_string())),

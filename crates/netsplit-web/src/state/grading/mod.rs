@@ -6,7 +6,9 @@ use std::io;
 use std::pin::Pin;
 use std::rc::Rc;
 
-use netsplit_grading::class;
+use netsplit_grading::answers::{self, Question};
+use netsplit_grading::class::{self, Roll};
+use netsplit_grading::class_list::{ClassList, Origin};
 use netsplit_grading::gradebook::Gradebook;
 use netsplit_grading::handed_in::{self, Corrections, Paper, Submission};
 use netsplit_grading::total::{Assignment, Total};
@@ -21,7 +23,9 @@ pub use copies::TeachersCopy;
 #[derive(Default)]
 pub struct Class {
     pub(crate) files: Vec<ClassFile>,
-    pub(crate) students: Vec<Submission>,
+    /// The class list, with the name of its file.
+    pub(crate) list: Option<(String, ClassList)>,
+    pub(crate) roll: Roll,
     /// What can be chosen.
     pub(crate) copies: Vec<TeachersCopy>,
     /// The teacher's choice. Without one, the students' links decide.
@@ -31,6 +35,8 @@ pub struct Class {
     /// Why the teacher's copy cannot be used.
     pub(crate) problem: Option<String>,
     pub(crate) totals: Vec<Total>,
+    /// Marks from before the teacher's last assignment of a sheet, which leaves most of them as they were.
+    earlier: Vec<(Submission, Total)>,
     pub(crate) is_stopped: bool,
     /// The seed of the search that grades an exercise.
     seed: u64,
@@ -63,6 +69,11 @@ impl Class {
         Self { copies, seed, ..Self::default() }
     }
 
+    /// Whether no file has been added.
+    pub(crate) fn is_empty(&self) -> bool {
+        self.files.is_empty() && self.list.is_none()
+    }
+
     /// Replaces what can be chosen. The marks stay, unless there was nothing to grade against.
     pub(crate) fn offer(&mut self, copies: Vec<TeachersCopy>) {
         self.copies = copies;
@@ -83,8 +94,14 @@ impl Class {
             };
         }
         for file in files {
-            if !self.files.iter().any(|known| known.read == *file) {
-                self.files.push(ClassFile::new(file.clone(), Corrections::default()));
+            let file = ClassFile::new(file.clone(), Corrections::default());
+            if let Some(list) = ClassList::of(&file.paper) {
+                // Dropping the same list again keeps the teacher's decisions.
+                if self.list.as_ref().is_none_or(|(_, known)| known.members != list.members) {
+                    self.list = Some((file.read.name, list));
+                }
+            } else if !self.files.iter().any(|known| known.read == file.read) {
+                self.files.push(file);
             }
         }
         self.begin();
@@ -106,17 +123,36 @@ impl Class {
 
     /// Reads a file again.
     pub fn correct(&mut self, file: usize, corrections: Corrections) {
+        // Its rows may get other numbers.
+        self.list.iter_mut().for_each(|(_, list)| list.assigned.retain(|(origin, _), _| *origin != file));
         if let Some(file) = self.files.get_mut(file) {
             *file = ClassFile::new(file.read.clone(), corrections);
         }
         self.begin();
     }
 
+    /// Gives work that matches nobody to a member of the class list, or takes that back.
+    pub fn assign(&mut self, work: Origin, member: Option<usize>) {
+        let Some((_, list)) = &mut self.list else { return };
+        match member {
+            Some(member) => list.assigned.insert(work, member),
+            None => list.assigned.remove(&work),
+        };
+        self.earlier.extend(self.roll.students.drain(..).zip(self.totals.drain(..)));
+        self.call_the_roll();
+    }
+
+    fn call_the_roll(&mut self) {
+        let files = Vec::from_iter(self.files.iter().map(|it| (&*it.read.name, &it.paper)));
+        self.roll = class::roll(&files, self.list.as_ref().map(|(_, list)| list));
+        (self.totals, self.next, self.is_stopped) = Default::default();
+    }
+
     fn begin(&mut self) {
-        self.students =
-            class::students(&Vec::from_iter(self.files.iter().map(|it| (&*it.read.name, &it.paper))));
-        (self.totals, self.next, self.is_stopped, self.assignment, self.problem) = Default::default();
-        let Some(copy) = self.chosen.as_ref().or_else(|| TeachersCopy::usual(&self.copies, &self.students))
+        self.call_the_roll();
+        (self.earlier, self.assignment, self.problem) = Default::default();
+        let Some(copy) =
+            self.chosen.as_ref().or_else(|| TeachersCopy::usual(&self.copies, &self.roll.students))
         else {
             return;
         };
@@ -128,10 +164,14 @@ impl Class {
 
     /// Does one piece of the grading. Returns whether there is more.
     pub fn advance(&mut self) -> Again {
-        let waiting = self.students.get(self.totals.len()).filter(|_| !self.is_stopped);
+        let waiting = self.roll.students.get(self.totals.len()).filter(|_| !self.is_stopped);
         let Some((student, (_, assignment))) = waiting.zip(self.assignment.as_ref()) else {
             return Again::No;
         };
+        if let Some((_, total)) = self.earlier.iter().find(|(graded, _)| graded == student) {
+            self.totals.push(total.clone());
+            return Again::Yes;
+        }
         let next = self.next.get_or_insert_with(|| {
             let (assignment, student) = (Rc::clone(assignment), student.clone());
             Box::pin(async move { assignment.total(&student).await })
@@ -141,6 +181,18 @@ impl Class {
             self.next = None;
         }
         Again::Yes
+    }
+
+    /// The written answers.
+    pub fn questions(&self) -> Vec<Question<'_>> {
+        self.assignment.iter().flat_map(|(_, it)| answers::by_question(it, &self.roll.students)).collect()
+    }
+
+    /// The written answers as a file.
+    pub fn answers_csv(&self) -> io::Result<String> {
+        let mut out = Vec::new();
+        answers::write_csv(&self.questions(), &mut out)?;
+        String::from_utf8(out).map_err(io::Error::other)
     }
 
     /// The marks so far.

@@ -1,0 +1,187 @@
+//! Answer sheets as they reach a teacher, from the file to the gradebook.
+
+use proptest::prelude::{ProptestConfig, any, prop, proptest};
+
+use crate::shell::{Called, file_with, netsplit};
+
+const WORK: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/saved_work/65e1c6b");
+/// Saved by `65e1c6b` with full marks, without and with `&student=ada`, and signed “Di Ng”.
+const SHEET: &str = include_str!("../../../../tests/saved_work/65e1c6b/sheet-plain.md");
+const ADAS_SHEET: &str = include_str!("../../../../tests/saved_work/65e1c6b/sheet-ada.md");
+const ANSWER: &str = "Any two majorities overlap, so there is only one leader per term.";
+
+/// As Moodle exports its gradebook.
+const CLASS: &str = r#""First name","Last name","ID number",Institution,"Email address","Course total (Real)"
+Ada,Lovelace,0004101,,ada@example.org,-
+Ada,Yonath,0004102,,yonath@example.org,-
+Di,Ng,0004103,,di.ng@example.org,-
+Zoë,Müller-Lüdenscheidt,0004104,,zml@example.org,-
+Wei,Wang,0004105,,wei1@example.org,-
+Wei,Wang,0004106,,wei2@example.org,-
+Siobhán,O'Connor,0000002,,soc@example.org,-
+"#;
+
+fn signed(name: &str) -> String {
+    SHEET.replace("Di Ng", name)
+}
+
+fn grade(files: &[(&str, &str)], more: &[&str]) -> Called {
+    let files = files.iter().map(|(name, text)| format!("--file={}", file_with(name, text)));
+    let words = Vec::from_iter(files.chain([format!("--lesson={WORK}/lesson.md")]));
+    netsplit(&[&["check-solution"], more, &Vec::from_iter(words.iter().map(String::as_str))].concat())
+}
+
+fn rows(called: &Called) -> Vec<Vec<String>> {
+    let rows = csv::Reader::from_reader(called.out.as_bytes()).into_records();
+    rows.map(|row| row.expect("it is a table").iter().map(str::to_owned).collect()).collect()
+}
+
+#[test]
+fn released_sheets_keep_their_marks() {
+    for (sheet, row) in [(SHEET, "Di Ng,Di Ng,,2,2,1,1,"), (ADAS_SHEET, "Di Ng,ada,,2,2,1,1,")] {
+        let called = grade(&[("released.md", sheet)], &["--totals"]);
+        assert_eq!((called.code, Vec::from_iter(called.out.lines().skip(1))), (0, vec![row]));
+    }
+}
+
+#[test]
+fn a_name_above_the_heading_makes_no_students() {
+    let file = file_with("named.md", include_str!("../data/named-sheet.md"));
+    let called = netsplit(&["check-solution", "--totals", "--file", &file]);
+    assert_eq!(Vec::from_iter(rows(&called).iter().map(|row| row[..5].join(","))), ["ada,ada,,2,2"]);
+}
+
+fn quoted(text: &str, mark: &str) -> String {
+    let lines = String::from_iter(text.lines().map(|line| format!("{mark}{line}\n")));
+    format!("Dear teacher,\n\nhere it is again.\n\nOn Monday, Di wrote:\n{lines}\nThanks, Di\n")
+}
+
+/// Breaks prose at spaces, as a mail program does.
+fn wrapped(text: &str) -> String {
+    let wrap = |line: &str| match line.match_indices(' ').find(|(at, _)| *at > 55) {
+        Some((at, _)) if !line.contains("://") => format!("{}\n{}\n", &line[..at], &line[at + 1..]),
+        _ => format!("{line}\n"),
+    };
+    text.lines().map(wrap).collect()
+}
+
+fn as_html(text: &str) -> String {
+    let escaped = text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
+    format!("<!DOCTYPE html><html><body><p>{}</p></body></html>", escaped.replace('\n', "<br />"))
+}
+
+const HANDLING: [fn(&str) -> String; 7] = [
+    |text| format!("Di Ng, week 4\nGroup 2; Monday, \"late\"\n\n{text}"),
+    |text| format!("{text}\nKind regards,\nDi\n"),
+    |text| [text, text].concat(),
+    |text| quoted(text, "> "),
+    |text| quoted(text, ">"),
+    |text| format!("```\n{text}```\n"),
+    |text| String::from_iter(text.lines().map(|line| format!("    {line}\r\n"))),
+];
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(24))]
+
+    #[test]
+    fn a_sheet_is_one_student_however_it_was_handled(
+        steps in prop::collection::vec(0..HANDLING.len(), 1..4), is_wrapped in any::<bool>(), is_html in any::<bool>(),
+    ) {
+        let start = if is_wrapped { wrapped(SHEET) } else { SHEET.to_owned() };
+        let text = steps.iter().fold(start, |text, step| HANDLING[*step](&text));
+        let file = [("handled.md", &*if is_html { as_html(&text) } else { text })];
+        assert_eq!(rows(&grade(&file, &["--totals"])), [["Di Ng", "Di Ng", "", "2", "2", "1", "1", ""]]);
+        assert_eq!(
+            rows(&grade(&file, &["--totals=answers"])),
+            [["No leader", "Why does Raft need a majority, and not just two servers?", "Di Ng", "Di Ng", "", ANSWER]]
+        );
+    }
+}
+
+#[test]
+fn what_is_no_sheet_gets_a_reason_and_no_students() {
+    let rtf = format!("{{\\rtf1\\ansi\n{}}}", SHEET.replace('\n', "\\par\n"));
+    let mail =
+        format!("From: Di\nContent-Transfer-Encoding: quoted-printable\n\n{}", SHEET.replace('=', "=3D"));
+    for (text, reason) in
+        [(&*rtf, "RTF"), (&mail, "encoded mail"), ("Dear teacher\nI forgot\n", "no students")]
+    {
+        let rows = rows(&grade(&[("other.txt", text), ("sheet.md", SHEET)], &["--totals"]));
+        assert!(rows.len() == 2 && rows[0][0] == "other.txt" && rows[0][7].contains(reason), "{rows:?}");
+    }
+    assert_eq!(grade(&[("essay.txt", "Dear teacher\nI forgot\n")], &["--totals"]).code, 2);
+}
+
+#[test]
+fn two_students_in_one_file_are_two_rows_and_identical_work_is_noted() {
+    let rows = rows(&grade(
+        &[("both.md", &[&*signed("Bob"), SHEET].concat()), ("own.md", ADAS_SHEET)],
+        &["--totals"],
+    ));
+    assert_eq!(
+        Vec::from_iter(rows.iter().map(|row| (&*row[1], &*row[3]))),
+        [("Bob", "2"), ("Di Ng", "2"), ("ada", "2")]
+    );
+    assert!(rows[0][7].starts_with("the same runs as Di Ng;"), "{rows:?}");
+    assert!(rows[2][7].starts_with("the same written answer as Bob"), "her seed gives other runs: {rows:?}");
+}
+
+#[test]
+fn a_signature_matches_one_student_or_nobody() {
+    let list = format!("--class-list={}", file_with("class.csv", CLASS));
+    for (signature, file, address) in [
+        ("DI.NG@example.org.", "a.md", Some("di.ng")),
+        ("Ng, Di", "a.md", Some("di.ng")),
+        ("4103", "a.md", Some("di.ng")),
+        ("Di Ng (group 2)", "a.md", Some("di.ng")),
+        ("Di Ng <private@example.com>", "a.md", Some("di.ng")),
+        ("zoe mueller ludenscheidt", "a.md", Some("zml")),
+        ("Siobhan OConnor", "a.md", Some("soc")),
+        ("Wei Wang 4106", "a.md", Some("wei2")),
+        ("me", "Ada Yonath_17_assignsubmission_file_a.md", Some("yonath")),
+        ("Wei Wang", "a.md", None),
+        ("Ada", "a.md", None),
+        ("Bob, group 2", "a.md", None),
+        ("Di Ng 0004101", "a.md", None),
+        ("Di Ng", "Ada Yonath_17_assignsubmission_file_a.md", None),
+    ] {
+        let called = grade(&[(file, &signed(signature))], &["--totals=moodle", &list]);
+        let found = rows(&called).pop().map(|row| row[0].replace("@example.org", ""));
+        assert_eq!(found.as_deref(), address, "{signature}");
+        assert_eq!(called.err.contains("match nobody"), address.is_none(), "{called:?}");
+    }
+}
+
+#[test]
+fn the_teacher_assigns_what_matches_nobody_and_learns_who_is_missing() {
+    let list = format!("--class-list={}", file_with("enrolled.csv", CLASS));
+    let half = signed("Wei Wang").replacen("- [x] Cause", "- [ ] Cause", 1).replace("goal=election", "");
+    let files = [("w1.md", &*signed("Wei Wang")), ("w2.md", &half), ("di.md", SHEET)];
+    let called = grade(&files, &["--totals=moodle", &list, "--assign=w1.md=4106", "--assign=w2.md=wei1"]);
+    assert_eq!(
+        Vec::from_iter(called.out.lines()),
+        [
+            "Email address,student,Week 4: Majorities",
+            "di.ng@example.org,Di Ng,100.00",
+            "wei1@example.org,Wei Wang (wei1@example.org),50.00",
+            "wei2@example.org,Wei Wang (wei2@example.org),100.00",
+        ]
+    );
+    assert_eq!(called.err.matches("nothing from").count(), 4, "{called:?}");
+    for wrong in
+        ["--assign=Wei Wang=4106", "--assign=w1.md=Wei Wang", "--assign=w1.md=Eve", "--assign=di.md=4106"]
+    {
+        assert_eq!(grade(&files, &["--totals", &list, wrong]).code, 2, "{wrong}");
+    }
+}
+
+#[test]
+fn without_a_list_the_rows_that_would_stop_an_import_are_named() {
+    let [ada, bob] = ["ada@example.org", "Bob <bob@example.org>"].map(signed);
+    let called = grade(&[("1.md", &ada), ("2.md", &bob), ("3.md", SHEET)], &["--totals=moodle"]);
+    assert_eq!(
+        Vec::from_iter(rows(&called).iter().map(|row| &*row[0])),
+        ["ada@example.org", "bob@example.org"]
+    );
+    assert!(called.err.contains("these have no email address: “Di Ng”."), "{called:?}");
+}

@@ -1,0 +1,56 @@
+//! Notes work that several students have in common. Whether that is copying is for the teacher to say.
+
+use std::collections::BTreeMap;
+
+use netsplit_words::say;
+
+use crate::handed_in::Submission;
+
+/// Shorter answers are often equal by chance.
+const WORDS_OF_AN_ANSWER: usize = 6;
+/// How many other students a note names.
+const NAMED: usize = 3;
+
+pub(crate) fn note(students: &mut [Submission]) {
+    for (at, others) in alike(students, runs) {
+        let note = say!("the same runs as {others}; following the hints can cause this", others);
+        students[at].doubts.push(note);
+    }
+    for (at, others) in alike(students, answers) {
+        students[at].doubts.push(say!("the same written answer as {others}", others));
+    }
+}
+
+/// All runs of a lesson together, without the student whom the links name.
+fn runs(student: &Submission) -> Vec<String> {
+    let proofs = student.fragments().filter(|fragment| fragment.goal.is_some());
+    let mut runs = Vec::from_iter(proofs.map(|it| format!("{:?} {:?}", it.source, it.seed)));
+    runs.sort();
+    Vec::from_iter((!runs.is_empty()).then(|| runs.concat()))
+}
+
+fn answers(student: &Submission) -> Vec<String> {
+    let words = student.answers.iter().map(|answer| Vec::from_iter(answer.text.split_whitespace()));
+    words.filter(|words| words.len() >= WORDS_OF_AN_ANSWER).map(|it| it.join(" ").to_lowercase()).collect()
+}
+
+/// The students who share a piece of work, each with the names of the others.
+fn alike(students: &[Submission], pieces: fn(&Submission) -> Vec<String>) -> Vec<(usize, String)> {
+    let mut owners = BTreeMap::<String, Vec<usize>>::new();
+    for (at, student) in students.iter().enumerate() {
+        pieces(student).into_iter().for_each(|piece| owners.entry(piece).or_default().push(at));
+    }
+    let mut notes = Vec::new();
+    for mut group in owners.into_values() {
+        group.dedup();
+        for &at in group.iter().filter(|_| group.len() > 1) {
+            let others = group.iter().filter(|other| **other != at).take(NAMED);
+            let names = Vec::from_iter(others.map(|other| students[*other].shown_name())).join(", ");
+            notes.push(match (group.len() - 1).saturating_sub(NAMED) {
+                0 => (at, names),
+                more => (at, say!("{names} and {more} more", names, more)),
+            });
+        }
+    }
+    notes
+}
