@@ -35,16 +35,3 @@ declare module 'inlined-modules' {
 
 // boot/one.js stands behind the script that wasm-bindgen makes, which has this.
 declare function __wbg_init(given: { module_or_path: Response }): Promise<WebAssembly.Exports>;
-
-/** What a learning platform offers a SCORM 1.2 package. Every result is a string. */
-interface ScormApi {
-  LMSInitialize(empty: ''): string;
-  LMSGetValue(name: string): string;
-  LMSSetValue(name: string, value: string): string;
-  LMSCommit(empty: ''): string;
-  LMSFinish(empty: ''): string;
-}
-
-interface Window {
-  API?: ScormApi;
-}

@@ -15,6 +15,8 @@
   <resources>
     <resource identifier="page" type="webcontent" adlcp:scormtype="sco" href="index.html">
       <file href="index.html"/>
+      <file href="platform.js"/>
+      <file href="copies.js"/>
       <file href="start.js"/>
       <file href="netsplit.html"/>
     </resource>

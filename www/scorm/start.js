@@ -1,110 +1,176 @@
-// The start page of a SCORM 1.2 package. It frames the page, and translates between its SPLICE messages and the
-// platform's API.
+// The start page of a SCORM 1.2 package. It frames the page, records its SPLICE reports in the browser's copy of the
+// attempt, and sends that copy to the platform until it has arrived.
 'use strict';
 
 /** A commit is a request to the platform's server, so typing causes at most one in this time. */
 const COMMIT_MS = 1000;
+const RETRY_MS = 5000;
+const TAB = randomId();
 
 const frame = /** @type {HTMLIFrameElement} */ (document.querySelector('iframe'));
-const found = findApi(window) ?? findApi(window.opener) ?? findApi(window.top?.opener);
-let api = succeeded(found?.LMSInitialize('')) ? found : undefined;
-let best = Number(get('cmi.core.score.raw')) || 0;
-const isComplete = ['completed', 'passed'].includes(get('cmi.core.lesson_status'));
-/** Whether the platform took all values of the last report. */
-let isAccepted = true;
-/** @type {number | undefined} */
-let pendingCommit;
+const task = frame.dataset.task ?? '';
+const platform = new Platform();
+const attempt = new Attempt(platform, task);
+const otherTabs = new BroadcastChannel('netsplit-scorm');
+/** Moodle would store the work of a preview or a review over the real one. */
+const mayWrite = platform.isOpen && !['browse', 'review'].includes(platform.mode);
 
-// Without a status, a platform counts the package as completed. Without "suspend", it forgets the work.
-if (!isComplete) set('cmi.core.lesson_status', 'incomplete');
-set('cmi.core.exit', 'suspend');
+/** The copy as this tab last saw it. */
+let copy = emptyCopy();
+/** Why the platform does not have the work, as an error code for the page. @type {string | undefined} */
+let problem = mayWrite ? undefined : { browse: 'preview', review: 'review' }[platform.mode] ?? 'not_stored';
+/** The work that the page and the copy last had in common, and the number of states that the page was sent. */
+const page = { work: '', turn: 0 };
+/** A report that is still on its way into the database. @type {PageReport | undefined} */
+let unrecorded;
+/** @type {{ isDue: boolean, isBusy: boolean, timer?: number }} */
+const sending = { isDue: false, isBusy: false };
+/** The time during which the tab was in view. */
+const visit = { milliseconds: 0, since: performance.now(), isInView: !document.hidden };
 
-addEventListener('message', ({ source, data }) => {
+const opened = openAttempt();
+const student = frame.dataset.kind === 'lesson' && platform.student;
+frame.src = frame.dataset.page + (student ? `&student=${encodeURIComponent(student)}` : '');
+
+addEventListener('message', async ({ source, data }) => {
   if (source !== frame.contentWindow) return;
-  if (data?.subject === 'SPLICE.getState') {
-    const work = get('cmi.suspend_data');
-    respond(data.subject, Boolean(api), { state: work ? { work } : null });
-  } else if (data?.subject === 'SPLICE.reportScoreAndState') {
-    store(data.state);
-  }
-});
-addEventListener('pagehide', () => {
-  api?.LMSCommit('');
-  api?.LMSFinish('');
-  api = undefined;
+  await opened;
+  if (data?.subject === 'SPLICE.getState') giveState({ work: copy.work || undefined, changes: copy.unmerged });
+  if (data?.subject === 'SPLICE.reportScoreAndState') await take(data.state);
 });
 // A page that the Back button restores has finished its session.
 addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
+if (mayWrite) {
+  otherTabs.onmessage = refresh;
+  for (const change of ['online', 'offline']) addEventListener(change, () => opened.then(send));
+  document.addEventListener('visibilitychange', async () => {
+    timeSpent();
+    await refresh();
+    // A phone ends a hidden page without notice.
+    if (sending.isDue) await send();
+  });
+  addEventListener('pagehide', leave);
+}
 
-const student = frame.dataset.kind === 'lesson' && get('cmi.core.student_id');
-frame.src = frame.dataset.page + (student ? `&student=${encodeURIComponent(student)}` : '');
-
-/**
- * Looks in a window and in those around it.
- * @param {Window | null | undefined} place
- * @returns {ScormApi | undefined}
- */
-function findApi(place) {
-  if (!place) return undefined;
-  try {
-    if (place.API) return place.API;
-  } catch {
-    // This window belongs to another site, but its parent may not.
+async function openAttempt() {
+  if (mayWrite) {
+    // The first probe shows whether the server answers probes at all.
+    void platform.isReachable();
+    await attempt.begin();
+    copy = await attempt.update((it) => {
+      adopt(it, platform.stored);
+      // This tab's platform has just read the values, so it knows which of them to send.
+      if (it.hasArrived) it.sender = TAB;
+    });
+    void send();
+  } else {
+    if (platform.mode === 'review' && platform.stored.location) copy = await attempt.update(() => {});
+    const isUndelivered = ![copy.delivered, platform.stored.work].includes(copy.work);
+    adopt(copy, platform.stored);
+    if (isUndelivered || copy.work !== platform.stored.work) problem = 'review_lacks_work';
   }
-  return place.parent === place ? undefined : findApi(place.parent);
 }
 
-/** @param {{ task?: string, points: [number, number], work?: string }} state */
-function store({ task, points, work }) {
+/** @param {PageReport} report */
+async function take(report) {
   // A student can drop another lesson on the page.
-  if (task !== frame.dataset.task) return respond('SPLICE.reportScoreAndState', false);
-  const score = Math.round((10_000 * points[0]) / points[1]) / 100;
-  const hasRisen = score > best;
-  best = Math.max(best, score);
-  const results = [
-    !work || set('cmi.suspend_data', work),
-    set('cmi.core.score.raw', String(best)),
-    best < 100 || get('cmi.core.lesson_status') === 'passed' || set('cmi.core.lesson_status', 'completed'),
-  ];
-  isAccepted = results.every(Boolean);
-  // Some platforms need these two, and others do not have them.
-  set('cmi.core.score.min', '0');
-  set('cmi.core.score.max', '100');
-  if (hasRisen || !isAccepted) commit();
-  else pendingCommit ??= setTimeout(commit, COMMIT_MS);
+  if (report.task !== task) return tell('not_stored');
+  if (!mayWrite) return tell(problem);
+  const before = attempt.valuesOf(copy);
+  let hasChanged = false;
+  unrecorded = report;
+  copy = await attempt.update((it) => {
+    const isCurrent = report.turn === page.turn && page.turn > 0 && it.work === page.work;
+    hasChanged = record(it, report, isCurrent);
+    if (isCurrent) page.work = it.work;
+  });
+  if (unrecorded === report) unrecorded = undefined;
+  share();
+  tell(problem);
+  if (!hasChanged) return;
+  otherTabs.postMessage(null);
+  sending.isDue = true;
+  // After another tab, values have to be repeated, and there is no time for that while this one closes.
+  const isUrgent = copy.score !== before.score || isComplete(copy) !== before.isComplete || copy.sender !== TAB;
+  if (isUrgent) await send();
+  else sending.timer ??= setTimeout(send, COMMIT_MS);
 }
 
-function commit() {
-  clearTimeout(pendingCommit);
-  pendingCommit = undefined;
-  respond('SPLICE.reportScoreAndState', succeeded(api?.LMSCommit('')) && isAccepted);
+async function refresh() {
+  await opened;
+  copy = await attempt.update(() => {});
+  if (!document.hidden) share();
+}
+
+/** Gives the page what other tabs have done. It merges that with its own changes, and reports the result. */
+function share() {
+  if (page.turn > 0 && copy.work !== page.work) giveState({ changes: [[page.work, copy.work], ...copy.unmerged] });
+}
+
+/** @param {{ work?: string, changes: Change[] }} state */
+function giveState(state) {
+  page.work = copy.work;
+  page.turn++;
+  frame.contentWindow?.postMessage({ subject: 'SPLICE.getState.response', state: { ...state, turn: page.turn } }, '*');
+  tell(problem);
 }
 
 /**
- * After an error, the page tells the student and offers the answer sheet.
- * @param {string} subject
- * @param {boolean} isKept
- * @param {object} [content]
+ * With a code, the page warns the student and offers the answer sheet.
+ * @param {string | undefined} code
  */
-function respond(subject, isKept, content) {
-  const outcome = isKept ? content : { error: { code: 'not_stored' } };
-  frame.contentWindow?.postMessage({ subject: `${subject}.response`, ...outcome }, '*');
+function tell(code) {
+  frame.contentWindow?.postMessage({ subject: 'SPLICE.reportScoreAndState.response', error: code && { code } }, '*');
 }
 
-/** @param {string} name */
-function get(name) {
-  return String(api?.LMSGetValue(name) ?? '');
+async function send() {
+  clearTimeout(sending.timer);
+  Object.assign(sending, { timer: undefined, isDue: true });
+  if (sending.isBusy) return;
+  Object.assign(sending, { isDue: false, isBusy: true });
+  // A commit blocks the page for as long as the server is silent.
+  const hasArrived = (!problem || (await platform.isReachable())) && (await deliver());
+  problem = hasArrived ? undefined : attempt.isDurable ? 'delayed' : 'not_stored';
+  tell(problem);
+  clearTimeout(sending.timer);
+  const isDue = sending.isDue || !hasArrived;
+  Object.assign(sending, { isDue, isBusy: false, timer: isDue ? setTimeout(send, hasArrived ? 0 : RETRY_MS) : undefined });
 }
 
-/**
- * @param {string} name
- * @param {string} value
- */
-function set(name, value) {
-  return succeeded(api?.LMSSetValue(name, value));
+/** Returns whether the copy has arrived, as far as that can be known. */
+async function deliver() {
+  let mustRepeat = false;
+  copy = await attempt.update((it) => {
+    // After the commit that ends the attempt, no visit can make up for a value that was lost unnoticed.
+    mustRepeat = !it.hasArrived || it.sender !== TAB || isComplete(it) !== Boolean(it.isSentComplete);
+    Object.assign(it, { sender: TAB, hasArrived: false, isSentComplete: isComplete(it) });
+  });
+  if (mustRepeat) {
+    platform.prepareRepeat(attempt.valuesOf(copy));
+    // A hidden page commits without waiting, so this also keeps the two commits in order.
+    await platform.isReachable();
+  }
+  const values = attempt.valuesOf(copy);
+  platform.setSessionTime(timeSpent());
+  if (!platform.commit(values) || !(await platform.isReachable())) return false;
+  await attempt.noteArrival();
+  copy = await attempt.update((it) => {
+    if (it.sender === TAB) Object.assign(it, { hasArrived: true, delivered: values.work });
+  });
+  return true;
 }
 
-/** @param {unknown} result */
-function succeeded(result) {
-  return String(result) === 'true';
+function timeSpent() {
+  const now = performance.now();
+  if (visit.isInView) visit.milliseconds += now - visit.since;
+  Object.assign(visit, { since: now, isInView: !document.hidden });
+  return visit.milliseconds;
+}
+
+function leave() {
+  if (unrecorded) record(copy, unrecorded, unrecorded.turn === page.turn && copy.work === page.work);
+  platform.setSessionTime(timeSpent());
+  if (unrecorded || sending.isDue || sending.isBusy) platform.commit(attempt.valuesOf(copy));
+  platform.finish();
+  otherTabs.close();
 }

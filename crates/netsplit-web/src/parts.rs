@@ -106,7 +106,9 @@ parts! {
     WORK: Work = work in dialogs {
         keep: fn(&mut Model, &dyn Storage, bool) -> Effects = Model::keep_work,
         restore: fn(&mut Model, &str, bool) -> Effects = Model::restore_work,
+        merge: fn(&mut Model, &str, &str) -> Effects = Model::merge_work,
         pack: fn(&mut Model) -> Option<String> = Model::pack_work,
+        details: fn(&Model) -> serde_json::Value = Model::details_for_package,
     }
 
     /// All dialogs except the gallery, and the actions that they start.

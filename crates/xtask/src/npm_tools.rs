@@ -13,8 +13,8 @@ pub(crate) const WASM_OPT: &str = "node_modules/.bin/wasm-opt";
 const ESBUILD: &str = "node_modules/.bin/esbuild";
 const BIOME: &str = "node_modules/.bin/biome";
 const TSC: &str = "node_modules/.bin/tsc";
-/// The folders of the window scripts and of each kind of worker, which have different globals.
-const SCRIPTS: [&str; 3] = ["www", "www/offline", "www/search"];
+/// The folders of the window scripts, of each kind of worker, of a package and of its tests, which have different globals.
+const SCRIPTS: [&str; 5] = ["www", "www/offline", "www/search", "www/scorm", "tests/scorm"];
 /// The oldest supported browsers, as listed in HOSTING.md; syntax that they lack is transpiled.
 const OLDEST: &str = "--target=chrome97,firefox102,safari16";
 /// esbuild options for an ES module. wasm-bindgen lists the wasm-split loader once per part, which is harmless.
@@ -24,13 +24,14 @@ pub(crate) fn are_installed(workspace: &Workspace) -> bool {
     [WASM_OPT, ESBUILD].iter().all(|tool| shell::find(workspace, tool).is_some())
 }
 
-/// Lints the page's scripts, checks the types in their comments, and fails if a bundled library does not
-/// match its source.
+/// Lints the page's scripts, checks the types in their comments, tests those of a SCORM package, and fails if a
+/// bundled library does not match its source.
 pub(crate) fn check_scripts(workspace: &Workspace) -> Result<()> {
     shell::run(shell::command(workspace, BIOME)?.args(["lint", "--error-on-warnings"]))?;
     for folder in SCRIPTS {
         shell::run(shell::command(workspace, TSC)?.args(["--project", folder]))?;
     }
+    shell::run(shell::command(workspace, "npm")?.arg("test"))?;
     for name in late_scripts::NAMES {
         let before = late_scripts::script(workspace, name)?;
         shell::run(shell::command(workspace, "npm")?.args(["run", name]))?;

@@ -1,4 +1,4 @@
-//! A package is saved from the page, unpacked, and used in a learning platform, which scorm-again plays.
+//! A package is saved from the page, unpacked, and used in a learning platform, which `tests/scorm/platform.js` plays.
 
 use std::fs;
 use std::path::Path;
@@ -13,32 +13,26 @@ use super::student::{ANSWER, answer, link, meet_first_goal, predict, press, unti
 use crate::harness::files::saved_by;
 use crate::harness::{Host, Page, Story, tell};
 
-/// Only what was committed reaches the next visit. scorm-again accepts more than 4,096 characters and calls after the
-/// end of a session, so this page notes both.
-const PLATFORM: &str = "<!doctype html><script src=/scorm12.js></script><body style=margin:0><script>
-    var kept = { core: { student_id: 'ada&co', score: {} } }, faults = [], finishes = 0;
-    function launch() {
-      const api = window.API = new Scorm12API({ logLevel: 5 }), before = finishes;
-      api.loadFromJSON(kept, 'cmi');
-      api.on('LMSSetValue', (name, value) => {
-        if (value.length > 4096 || finishes > before || api.lastErrorCode != '0') faults.push(name);
-      });
-      api.on('LMSCommit', () => {
-        const { suspend_data, core } = JSON.parse(JSON.stringify(api.cmi));
-        const { student_id, lesson_status, score: { raw } } = core;
-        if (core.exit === 'suspend') kept = { suspend_data, core: { student_id, lesson_status, score: { raw } } };
-      });
-      api.on('LMSFinish', () => finishes++);
-      document.body.innerHTML = '<iframe src=/index.html style=border:0;width:1100px;height:600px></iframe>';
+/// Each tab of the student is a frame with an API of its own.
+const PLATFORM: &str = "<!doctype html><script src=/scorm12.js></script><script src=/moodle.js></script>
+    <body style=margin:0><script>
+    var platform = new TestPlatform(Scorm12API), kept = () => platform.latest('ada&co');
+    function launch(how) {
+      const tab = document.createElement('iframe');
+      tab.style = 'border:0;width:1100px;height:600px;position:fixed';
+      tab.srcdoc = `<body style=margin:0><script>var API = parent.platform.launch('ada&co', '${how}')<\\/script>
+        <iframe src=/index.html style=border:0;width:1100px;height:600px;display:block></iframe>`;
+      document.body.append(tab);
     }
     </script>";
+const LAST_TAB: &str = "[...document.querySelectorAll('iframe')].pop()";
 
 fn from_npm(file: &str) -> String {
     fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("../node_modules").join(file)).expect(file)
 }
 
-/// Saves the package of a link, and returns a student's browser, without storage, on the platform that has it.
-async fn upload(story: &Story, link: &str) -> Page {
+/// Saves the package of a link, and returns a student's browser on the platform that has it.
+async fn upload(story: &Story, link: &str, has_storage: bool) -> Page {
     let teacher = story.open(link).await;
     teacher.click("button(/^Share$/)").await;
     teacher.click("document.getElementById('share-tab-scorm')").await;
@@ -52,44 +46,54 @@ async fn upload(story: &Story, link: &str) -> Page {
     let manifest = roxmltree::Document::parse(text("imsmanifest.xml")).expect("the manifest is XML");
     let mut host = Host::new()
         .with_page("/", PLATFORM)
+        .with_page("/moodle.js", include_str!("../../scorm/platform.js"))
         .with_page("/scorm12.js", from_npm("scorm-again/dist/scorm12.min.js"));
     for name in
         manifest.descendants().filter(|it| it.has_tag_name("file")).filter_map(|it| it.attribute("href"))
     {
         host = host.with_page(format!("/{name}").leak(), text(name));
     }
-    let page =
-        story.fresh_with(json!({ "profile": { "default_content_setting_values": { "cookies": 2 } } })).await;
+    let cookies = if has_storage { 1 } else { 2 };
+    let page = story
+        .fresh_with(json!({ "profile": { "default_content_setting_values": { "cookies": cookies } } }))
+        .await;
     page.visit(&host.open("localhost")).await;
     page
 }
 
 async fn launch(page: &Page) {
-    page.look("launch()").await;
-    page.until("the start page has run", "frames[0].document.querySelector('iframe')?.src").await;
-    for _ in 0..2 {
-        page.enter("document.querySelector('iframe')").await;
-    }
+    page.look("launch('enter')").await;
+    let start_page = format!("{LAST_TAB}.contentWindow.frames[0]?.document.querySelector('iframe')?.src");
+    page.until("the start page has run", &start_page).await;
+    enter_last_tab(page).await;
     page.until("the page has loaded", "all('[data-loaded]').length").await;
 }
 
-/// Closes the package, and returns the platform's score and status.
-async fn close(page: &Page) -> Value {
+async fn enter_last_tab(page: &Page) {
+    for _ in 0..3 {
+        page.enter(LAST_TAB).await;
+    }
+}
+
+async fn leave_tab(page: &Page) {
     page.at_rest("true").await;
-    page.leave().await;
-    page.leave().await;
-    let before = page.script("frames[0].location = 'about:blank'; return finishes;").await;
-    page.until("the session has ended", &format!("finishes > {before}")).await;
-    assert_eq!(page.look("faults").await, json!([]));
-    let result = page.look("`${kept.core.score.raw} ${kept.core.lesson_status}`").await;
-    println!("the platform has {result}, and {} characters", page.look("kept.suspend_data.length").await);
-    result
+    for _ in 0..3 {
+        page.leave().await;
+    }
+}
+
+/// Closes the tab in front, and returns the platform's score and status.
+async fn close(page: &Page) -> Value {
+    leave_tab(page).await;
+    page.look(&format!("{LAST_TAB}.remove()")).await;
+    assert_eq!(page.look("platform.faults").await, json!([]));
+    page.look("`${kept()['cmi.core.score.raw']} ${kept()['cmi.core.lesson_status']}`").await
 }
 
 #[tokio::test]
 async fn a_lesson_reports_its_score_resumes_and_says_what_it_cannot_keep() {
     tell("scorm-lesson", async |story| {
-        let page = upload(story, &link()).await;
+        let page = upload(story, &link(), false).await;
         launch(&page).await;
         predict(&page, "One").await;
         meet_first_goal(&page).await;
@@ -113,18 +117,50 @@ async fn a_lesson_reports_its_score_resumes_and_says_what_it_cannot_keep() {
         page.picture("scorm-lesson").await;
         assert_eq!(close(&page).await, "100 completed");
 
+        let responses =
+            "[0, 1, 2, 3].map((it) => kept()[`cmi.interactions.${it}.student_response`].slice(0, 8))";
+        assert_eq!(
+            page.look(responses).await,
+            json!(["One", "Goal met", "Goal met", format!("Mine.{}", &essay[..3])])
+        );
+
         launch(&page).await;
         page.until("both goals are back", "all('.goal.met').length === 2").await;
-        press(&page, "all('.lesson-more summary')[0]").await;
-        press(&page, "button(/^Start the lesson again/)").await;
-        page.click("button(/^Delete and start again$/)").await;
-        page.until("the prediction stays", "/first attempt: One/.test(all('.predict')[0]?.textContent)")
-            .await;
-        page.script("top.commit = top.API.LMSCommit; top.API.LMSCommit = () => 'false';").await;
+        until_warned(&page, "attempt is finished").await;
+        let before = page.look("JSON.stringify(top.kept())").await;
+        answer(&page, "Too late.").await;
+        close(&page).await;
+        assert_eq!(page.look("JSON.stringify(kept())").await, before);
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn two_tabs_share_their_work_and_a_failed_commit_is_made_up_for() {
+    tell("scorm-tabs", async |story| {
+        let page = upload(story, &link(), true).await;
+        launch(&page).await;
+        leave_tab(&page).await;
+        launch(&page).await;
+        predict(&page, "One").await;
+        page.look("top.platform.connection = 'expired'").await;
+        meet_first_goal(&page).await;
+        answer(&page, "Mine.").await;
+        until_warned(&page, "has not reached the course").await;
+        page.picture("scorm-delayed").await;
+        assert_eq!(close(&page).await, "0 incomplete");
+
+        page.look("platform.connection = 'up'").await;
+        enter_last_tab(&page).await;
         page.click("button(/^Next$/)").await;
-        until_warned(&page, "does not keep your work").await;
-        page.script("top.API.LMSCommit = top.commit;").await;
-        assert_eq!(close(&page).await, "100 completed");
+        page.until(
+            "the work is here too",
+            &format!("{ANSWER}?.value === 'Mine.' && all('.goal.met').length"),
+        )
+        .await;
+        page.until("it has arrived", "top.kept()['cmi.core.score.raw'] === '50'").await;
+        assert_eq!(page.look("all('.work-warning').length").await, 0);
+        assert_eq!(close(&page).await, "50 incomplete");
     })
     .await;
 }
@@ -144,7 +180,7 @@ fn finally_all_awake(nodes) { nodes.all(|node| node.awake) }
     tell("scorm-exercise", async |story| {
         let record = RunRecord::from_json(&code::document(SOLUTION, 3)).expect("it compiles");
         let exercise = Exercise::from_solution(&record, 20).expect("it has a blank");
-        let page = upload(story, &exercise.fragment().to_string()).await;
+        let page = upload(story, &exercise.fragment().to_string(), true).await;
         for (kept, typed, verdict, result) in [
             ("", "this.awake = me > 1;", '✗', "0 incomplete"),
             ("me > 1", "this.awake = true;", '✓', "100 completed"),

@@ -130,7 +130,9 @@ impl HostEvent {
             }
             Self::AskState => vec![splice("getState", number, json!({}))],
             Self::Report { met, fragment, task, work } => {
-                let task = task.as_ref().map(|task| json!({ "task": task.key, "points": task.points }));
+                let task = task.as_ref().map(|task| {
+                    joined(json!({ "task": task.key, "points": task.points }), task.details.clone())
+                });
                 let parts = task.into_iter().chain(work.as_ref().map(|work| json!({ "work": work })));
                 vec![report(number, *met, parts.fold(json!({ "fragment": fragment }), joined))]
             }

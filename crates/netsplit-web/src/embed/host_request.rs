@@ -3,6 +3,7 @@
 use netsplit_words::say;
 use serde_json::Value;
 
+use crate::state::model::teaching::not_kept::NotKept;
 use crate::state::options::Theme;
 use crate::state::options::choice::Named;
 
@@ -28,7 +29,7 @@ pub enum HostRequest {
     /// The last reported state, which may be empty: `SPLICE.getState.response`.
     State(KeptState),
     /// Whether the host keeps the state: `SPLICE.reportScoreAndState.response`, or an error in place of the state.
-    Keeps(bool),
+    Keeps(Result<(), NotKept>),
     /// The host requests the state now: `SPLICE.flushState`.
     Flush {
         /// The id to use in the response.
@@ -43,6 +44,10 @@ pub struct KeptState {
     pub(super) task: Option<String>,
     pub(super) work: Option<String>,
     pub(super) met: (u32, u32),
+    /// From the start page of a package: what was done elsewhere, as packed work before and after.
+    pub(super) changes: Vec<[String; 2]>,
+    /// Its count of the states that it has sent. Reports repeat it, so that it can tell which of them are outdated.
+    pub(super) turn: u64,
 }
 
 /// One of our own commands.
@@ -90,7 +95,9 @@ pub fn read(message: &Value) -> Option<HostRequest> {
             Some(HostRequest::State(kept(&message["state"])))
         }
         Some("SPLICE.getState.response" | "SPLICE.reportScoreAndState.response") => {
-            Some(HostRequest::Keeps(message["error"].is_null()))
+            let error = &message["error"];
+            let reason = NotKept::named(error["code"].as_str().unwrap_or_default());
+            Some(HostRequest::Keeps(if error.is_null() { Ok(()) } else { Err(reason) }))
         }
         Some("SPLICE.flushState") => Some(HostRequest::Flush { message_id: message["message_id"].clone() }),
         Some(_) => None,
@@ -106,7 +113,16 @@ fn kept(state: &Value) -> KeptState {
         ["fragment", "task", "work"].map(|key| state[key].as_str().map(str::to_owned));
     let [met, of] =
         ["met", "of"].map(|key| state[key].as_u64().and_then(|it| it.try_into().ok()).unwrap_or(0));
-    KeptState { fragment, task, work, met: (met.min(of), of) }
+    let change = |pair: &Value| [0, 1].map(|at| pair[at].as_str().unwrap_or_default().to_owned());
+    let changes = state["changes"].as_array().into_iter().flatten().map(change).collect();
+    KeptState {
+        fragment,
+        task,
+        work,
+        met: (met.min(of), of),
+        changes,
+        turn: state["turn"].as_u64().unwrap_or(0),
+    }
 }
 
 /// Parses a message from our own message set, if its version is supported.

@@ -1,5 +1,6 @@
 //! A session with a host page: all communication between the host and this page while the page is open.
 
+use gloo::timers::callback::Timeout;
 use netsplit_parts::Missing;
 use web_sys::Element;
 use yew::Callback;
@@ -28,6 +29,8 @@ pub enum HostSessionEvent {
     High(u32),
     /// A progress report is due.
     Report,
+    /// The host has had time to send the state.
+    Waited,
     /// The page is unloading.
     Leave,
 }
@@ -42,6 +45,7 @@ pub struct HostSession {
     resumes: bool,
     report: DelayedTask,
     report_work: DelayedTask,
+    _patience: Option<Timeout>,
     _sight: Option<VisibilityObserver>,
     _height: Option<HeightObserver>,
 }
@@ -50,6 +54,8 @@ pub struct HostSession {
 const REPORT_MS: u32 = 5_000;
 /// A report that is sent while the host closes does not arrive, so work is reported sooner.
 const REPORT_WORK_MS: u32 = 500;
+/// A host that has not sent the state by now is taken to keep none, until it does.
+const PATIENCE_MS: u32 = 1_000;
 
 impl HostSession {
     /// Starts the session once the page is rendered. Returns `None` if there is no host.
@@ -60,7 +66,11 @@ impl HostSession {
         let root = browser::document().and_then(|document| document.query_selector(".app").ok().flatten());
         let [report, report_work] = [tell.clone(), tell.clone()]
             .map(|tell| DelayedTask::new(move || tell.emit(HostSessionEvent::Report)));
+        let waited = tell.clone();
         Some(Self {
+            // The start page of a package always answers.
+            _patience: (!model.options().scorm)
+                .then(|| Timeout::new(PATIENCE_MS, move || waited.emit(HostSessionEvent::Waited))),
             host,
             known: ReportedState::of(model),
             height: 0,
@@ -98,14 +108,15 @@ impl HostSession {
                 model.update(Msg::Pause)
             }
             HostRequest::State(kept) => {
+                let effects = self.progress.restore(model, kept, self.known.touched());
                 // A report may have overtaken the state, and replaced it.
                 if self.progress.has_worked() {
                     self.report_work.after(0);
                 }
-                self.progress.restore(model, kept, self.known.touched())
+                effects
             }
-            HostRequest::Keeps(succeeds) => {
-                model.hear_of_keeping(succeeds);
+            HostRequest::Keeps(outcome) => {
+                model.hear_of_keeping(outcome);
                 Effects::default()
             }
             HostRequest::SlideStart => Effects::default(),
@@ -164,7 +175,9 @@ pub(crate) fn needs(asked: &HostRequest) -> Result<(), Missing> {
             needs_to_open(fragment, None)
         }
         HostRequest::State(kept) => {
-            kept.work.iter().try_for_each(|_| WORK.get().map(drop))?;
+            if kept.work.is_some() || !kept.changes.is_empty() {
+                WORK.get()?;
+            }
             kept.fragment.iter().try_for_each(|fragment| needs_to_open(fragment, None))
         }
         HostRequest::HostCommand { command: Ok(HostCommand::LoadDocument(text)), .. } => {

@@ -1,5 +1,7 @@
 //! The score and the state that a host keeps for its user: what is reported, and what is restored.
 
+use serde_json::Value;
+
 use super::host_event::HostEvent;
 use super::host_request::KeptState;
 use super::state::fragment;
@@ -18,6 +20,8 @@ pub struct Task {
     met: (u32, u32),
     edits: u64,
     code: Option<String>,
+    /// Further fields of a report to the start page of a package.
+    pub(super) details: Value,
 }
 
 impl Task {
@@ -25,7 +29,14 @@ impl Task {
         if let Some(learning) = model.lesson() {
             let met = (learning.goals().count_met() as u32, learning.goals().states().len() as u32);
             let (key, edits) = (learning.keys.lesson.clone(), learning.work.edits());
-            return Some(Self { key, points: learning.points(), met, edits, code: None });
+            return Some(Self {
+                key,
+                points: learning.points(),
+                met,
+                edits,
+                code: None,
+                details: Value::Null,
+            });
         }
         let key = exercise_key(model.sides().exercise()?);
         let is_solved = model.has_solved(&key);
@@ -35,6 +46,7 @@ impl Task {
             met: (is_solved.into(), 1),
             edits: 0,
             code: model.code_in_editor(),
+            details: Value::Null,
         })
     }
 }
@@ -48,12 +60,14 @@ pub struct Progress {
     best: Vec<(String, (u32, u32))>,
     /// The packed work.
     work: Option<String>,
+    /// That of the last [`KeptState`].
+    turn: u64,
 }
 
 impl Progress {
     /// The progress when the page opens.
     pub fn of(model: &Model) -> Self {
-        Self { task: Task::of(model), has_worked: false, best: Vec::new(), work: None }
+        Self { task: Task::of(model), has_worked: false, best: Vec::new(), work: None, turn: 0 }
     }
 
     /// Whether the user has worked on a task during this visit.
@@ -75,15 +89,26 @@ impl Progress {
 
     /// Takes in what the host has kept. A user who has started stays on the run that is shown.
     pub fn restore(&mut self, model: &mut Model, kept: KeptState, is_touched: bool) -> Effects {
-        model.hear_of_keeping(true);
+        // A package says so in a message of its own.
+        if kept.turn == 0 {
+            model.hear_of_keeping(Ok(()));
+        }
         let resumes = kept.fragment.is_none() && !self.has_worked;
         let fragment = kept.fragment.filter(|_| !is_touched && !self.has_worked);
         let mut effects = fragment.map(|it| model.update(Msg::Open(it, Origin::Host))).unwrap_or_default();
         // The session has waited for the part.
-        if let (Some(work), Ok(part)) = (&kept.work, WORK.get()) {
-            effects.frames |= (part.restore)(model, work, resumes).frames;
+        if let Ok(part) = WORK.get() {
+            if let Some(work) = &kept.work {
+                effects.frames |= (part.restore)(model, work, resumes).frames;
+            }
+            for [base, changed] in &kept.changes {
+                effects.frames |= (part.merge)(model, base, changed).frames;
+            }
         }
-        (self.task, self.work) = (Task::of(model), kept.work);
+        // The platform may have the work, but not its score.
+        self.has_worked |= kept.turn > 0 && (kept.work.is_some() || !kept.changes.is_empty());
+        let latest = kept.work.or_else(|| kept.changes.into_iter().next().map(|[_, changed]| changed));
+        (self.task, self.work, self.turn) = (Task::of(model), latest, kept.turn);
         if let Some(key) = kept.task.or(self.task.clone().map(|task| task.key)).filter(|_| kept.met.1 > 0) {
             self.best_of(&key, kept.met);
         }
@@ -92,7 +117,7 @@ impl Progress {
 
     /// The report for the host. An unused run without goals has nothing to grade.
     pub fn report(&mut self, model: &mut Model, is_touched: bool) -> Option<HostEvent> {
-        let task = Task::of(model);
+        let mut task = Task::of(model);
         let met = match &task {
             Some(task) => self.best_of(&task.key, task.met),
             // Closing a lesson must not earn the score of a run without goals.
@@ -100,6 +125,10 @@ impl Progress {
         };
         if let Some(part) = WORK.get().ok().filter(|_| task.is_some() || self.has_worked) {
             self.work = (part.pack)(model).or(self.work.take());
+            if let Some(task) = task.as_mut().filter(|_| model.options().scorm) {
+                task.details = (part.details)(model);
+                task.details["turn"] = self.turn.into();
+            }
         }
         let report = || HostEvent::Report { met, fragment: fragment(model), task, work: self.work.clone() };
         (met.1 > 0 || is_touched || self.has_worked).then(report)

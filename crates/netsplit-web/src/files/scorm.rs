@@ -46,7 +46,7 @@ impl Package {
     }
 
     /// The names and texts of all files but the page.
-    pub fn files(&self) -> [(&'static str, String); 3] {
+    pub fn files(&self) -> [(&'static str, String); 5] {
         let language = netsplit_words::language().code;
         let page = format!("{PAGE}?embed=1&scorm=1&allowLinks=0&lang={language}{}", self.fragment);
         let title = String::from_iter(self.title.chars().filter(|it| !it.is_control()).take(LONGEST_TITLE));
@@ -64,6 +64,8 @@ impl Package {
         [
             ("imsmanifest.xml", filled(include_str!("../../../../www/scorm/imsmanifest.xml"))),
             ("index.html", filled(include_str!("../../../../www/scorm/index.html"))),
+            ("platform.js", include_str!("../../../../www/scorm/platform.js").to_owned()),
+            ("copies.js", include_str!("../../../../www/scorm/copies.js").to_owned()),
             ("start.js", include_str!("../../../../www/scorm/start.js").to_owned()),
         ]
     }

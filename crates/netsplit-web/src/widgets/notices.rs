@@ -8,7 +8,7 @@ use super::button::{ButtonStyle, button, icon_button};
 use super::icon::Icon;
 use crate::browser::loading;
 use crate::parts::CONTROLS;
-use crate::state::model::{Notice, NoticeTone, Offer, Ui};
+use crate::state::model::{Model, Notice, NoticeTone, Offer, Ui};
 use crate::state::msg::{Dialog, Msg, Origin};
 use crate::state::offline;
 use crate::state::stage_contract::AppHandle;
@@ -35,13 +35,17 @@ pub(crate) fn awaited(app: &AppHandle) -> Html {
 fn not_loaded(app: &AppHandle) -> Option<Html> {
     loading::failure()?;
     let text = say!("Part of the page failed to load: the connection may be down, or the site was updated.");
+    let would_lose_work = app.read(Model::has_work_only_here);
     let keeps_the_run = CONTROLS.get().is_ok() || !app.read(|model| model.sides().can_undo());
     Some(html! {
         <div class="notice bad" role="alert">
-            <p class="what">{ text }</p>
+            <p class="what">
+                { text }
+                if would_lose_work { { " " }{ say!("Your answers are not saved until it loads. Copy them before you leave or reload.") } }
+            </p>
             <div class="remedies">
                 { button(ButtonStyle::Framed, say!("Try again"), Callback::from(|_| loading::retry())) }
-                if keeps_the_run { { offered(app, Offer::Renew) } }
+                if keeps_the_run && !would_lose_work { { offered(app, Offer::Renew) } }
             </div>
         </div>
     })

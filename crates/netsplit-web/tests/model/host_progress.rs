@@ -126,3 +126,62 @@ fn a_package_has_the_title_as_text_and_no_student() {
         );
     }
 }
+
+#[test]
+fn the_data_of_a_released_package_opens_whole() {
+    let link = link_to(include_str!("../../../../tests/saved_work/65e1c6b/lesson.md")) + "&student=s01";
+    let stored: Value = serde_json::from_str(include_str!("../../../../tests/saved_work/65e1c6b/scorm.json"))
+        .expect("it is JSON");
+    let mut visit = Visit::new(&link, SCORM, &json!({ "work": stored["cmi.suspend_data"], "turn": 1 }));
+    assert!(visit.progress.has_worked(), "opening reports the restored score");
+    let state = visit.report()["state"].take();
+    assert_eq!(
+        (&state["points"], &state["turn"], &state["at_end"]),
+        (&json!([1, 2]), &json!(1), &json!(true))
+    );
+    let interactions = state["interactions"].as_array().expect("a list").iter();
+    let lines = interactions.map(|it| format!("{} {} {}\n", it["id"], it["student_response"], it["result"]));
+    expect_test::expect![[r#"
+        "1.2_prediction_All_five_crash_at_1_s_and_only_n1_and" "No" "correct"
+        "2.1_goal_Cause_another_election" "Goal met" "correct"
+        "3.1_goal_At_2_s_no_server_may_be_leader" null null
+        "3.2_answer_Why_does_Raft_need_a_majority_and_not_just_two" "Any two majorities overlap, so there is only one leader per term." "neutral"
+    "#]].assert_eq(&String::from_iter(lines));
+}
+
+#[test]
+fn a_package_takes_what_another_tab_has_changed_and_keeps_its_own_changes() {
+    let link = link_to(&asking(&["Why?", "How?"]));
+    let work = |visit: &mut Visit| visit.report()["state"]["work"].take();
+    let mut first = Visit::new(&link, SCORM, &json!({ "turn": 1 }));
+    answer(&mut first.model, 0, "Early.");
+    assert_eq!(first.report()["state"]["at_end"], false);
+    let base = work(&mut first);
+    let mut second = Visit::new(&link, SCORM, &json!({ "work": base, "turn": 1 }));
+    answer(&mut second.model, 0, "Later.");
+    cause_an_election(&mut second.model);
+    answer(&mut first.model, 1, "Meanwhile.");
+    first.hear(&json!({ "changes": [[base, work(&mut second)]], "turn": 2 }));
+    assert_eq!(
+        (answers(&first.model), learning(&first.model).points()),
+        (vec!["Later.", "Meanwhile."], (1, 1))
+    );
+    // Otherwise the tabs would send each other their work for ever.
+    let (base, merged) = (work(&mut second), work(&mut first));
+    second.hear(&json!({ "changes": [[base, merged]], "turn": 2 }));
+    assert_eq!(work(&mut second), merged);
+}
+
+#[test]
+fn an_exercise_takes_the_code_of_another_tab() {
+    let exercise = Exercise::from_json(shipped::document("paxos").expect("it is ours")).expect("it is valid");
+    let (link, code) = (exercise.fragment().to_string(), format!("// Mine.\n{}", exercise.skeleton()));
+    let [mut first, mut second] = [(); 2].map(|()| Visit::new(&link, SCORM, &json!({ "turn": 1 })));
+    first.model.update(Msg::Code(code.clone()));
+    second.hear(&json!({ "changes": [["", first.report()["state"]["work"]]], "turn": 2 }));
+    assert_eq!(second.report()["state"]["interactions"][0]["student_response"], code);
+    let older = first.report()["state"]["work"].take();
+    second.model.update(Msg::Code(format!("// Newer.\n{code}")));
+    second.hear(&json!({ "changes": [["", older]], "turn": 3 }));
+    assert!(second.model.code_in_editor().is_some_and(|it| it.starts_with("// Newer.")));
+}

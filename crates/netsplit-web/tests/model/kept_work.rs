@@ -199,3 +199,27 @@ proptest! {
         assert_eq!(answers(&browser.open(&link_to(&asking(&after)))), Vec::from_iter(expected));
     }
 }
+
+const PERSONAL: &str = include_str!("../../../../tests/saved_work/65e1c6b/lesson.md");
+
+#[test]
+fn released_work_opens_with_its_own_seed_before_and_after_an_id_is_entered() {
+    let stored = include_str!("../../../../tests/saved_work/65e1c6b/storage.json");
+    let browser = Browser { items: serde_json::from_str(stored).expect("it is JSON"), ..Browser::default() };
+    let mut tab = browser.open(&link_to(PERSONAL));
+    let proofs =
+        |sheet: &str| Vec::from_iter(sheet.lines().filter(|it| it.contains("&goal=")).map(str::to_owned));
+    assert_eq!(
+        proofs(&sheet_of(&tab)),
+        proofs(include_str!("../../../../tests/saved_work/65e1c6b/sheet-plain.md"))
+    );
+    let common_seed = tab.session().scenario().seed;
+    change(&mut tab, LessonChange::Student(" ada ".to_owned()));
+    tab.keep_work(&browser, false);
+    assert_ne!(tab.session().scenario().seed, common_seed);
+    assert_eq!(
+        proofs(&sheet_of(&tab)),
+        proofs(include_str!("../../../../tests/saved_work/65e1c6b/sheet-ada.md"))
+    );
+    assert!(answers(&tab)[0].starts_with("Any two majorities"));
+}

@@ -117,7 +117,7 @@ impl Step {
     pub(super) fn headline(self) -> &'static str {
         match self {
             Step::Format => "Formatting",
-            Step::Scripts => "Lints and type checks of scripts",
+            Step::Scripts => "Lints, type checks and tests of scripts",
             Step::Clippy => "Lints, native and wasm",
             Step::Native => "Native tests",
             Step::Searches => "Slow native searches",

@@ -14,3 +14,4 @@ pub mod panel;
 mod prose;
 pub mod sheet;
 mod stored;
+mod student_id;

@@ -4,9 +4,11 @@ use netsplit_scenarios::lesson::all;
 use netsplit_scenarios::lesson::content::LessonPlace;
 use netsplit_words::{say, told};
 use web_sys::HtmlElement;
-use yew::prelude::{Html, NodeRef, Properties, component, html, use_effect_with, use_mut_ref, use_node_ref};
+use yew::prelude::{
+    Html, NodeRef, Properties, classes, component, html, use_effect_with, use_mut_ref, use_node_ref,
+};
 
-use super::{prose, stored};
+use super::{prose, stored, student_id};
 use crate::browser::{self, address};
 use crate::state::model::Model;
 use crate::state::model::teaching::change::{LessonChange, LessonEdit, Spot};
@@ -72,6 +74,7 @@ fn draw(app: &AppHandle, learning: &Learning, heading: &NodeRef) -> Html {
             <p class="soft lesson-where">{ where_one_is(learning) }</p>
             <h3 ref={heading} tabindex="-1">{ &part.title }</h3>
             { warning(app) }
+            { student_id::draw(app, learning) }
             if !learning.shows_its_run() { { elsewhere(app, step) } }
             <div class="lesson-beat" key={format!("{step}-{beat}")}>{ intro }{ prose::beat(app, learning, &beats[beat]) }{ step_panel(app, learning) }</div>
             if (step + 1, beat + 1) == (lesson.steps.len(), beats.len()) { { ending(app, learning) } }
@@ -128,7 +131,7 @@ fn warning(app: &AppHandle) -> Option<Html> {
     let text = app.read(|model| model.warning_about_work().map(str::to_owned))?;
     let onclick = app.sends(Msg::OpenDialog(Dialog::AnswerSheet));
     Some(html! {
-        <p class="work-warning" role="alert">
+        <p class={classes!("work-warning", app.read(Model::is_warning_urgent).then_some("urgent"))} role="alert">
             { text }{ " " }<button type="button" class="do" {onclick}>{ say!("Answer sheet…") }</button>
         </p>
     })

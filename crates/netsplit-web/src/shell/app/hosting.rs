@@ -6,6 +6,7 @@ use yew::html::Scope;
 use super::{App, Wake};
 use crate::browser::loading;
 use crate::embed::host_session::{self, HostSession, HostSessionEvent};
+use crate::state::model::teaching::not_kept::NotKept;
 
 impl App {
     /// Starts the session, handles the host's requests, and reports changes to it.
@@ -36,6 +37,9 @@ impl App {
                 Some(HostSessionEvent::Seen(false)) => self.frames.hold(),
                 Some(HostSessionEvent::High(height)) => visit.high(height),
                 Some(HostSessionEvent::Report) => self.handle.write(|model| visit.report(model)),
+                Some(HostSessionEvent::Waited) => {
+                    self.handle.write(|model| model.hear_of_keeping(Err(NotKept::Unanswered)));
+                }
                 Some(HostSessionEvent::Leave) => self.handle.write(|model| visit.leave(model)),
             }
         }

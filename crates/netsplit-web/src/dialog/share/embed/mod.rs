@@ -52,6 +52,12 @@ impl Component for Embedding {
         html! {
             <>
                 <p>{ say!("Choose what readers can see and change, then copy the result into your course page.") }</p>
+                if app.read(|model| model.lesson().is_some() || model.sides().exercise().is_some()) {
+                    <p class="work-warning">
+                        { say!("In most course pages, such as Moodle’s, a frame forgets students’ work and reports no \
+                                score. To keep both, use the tab SCORM.") }
+                    </p>
+                }
                 { fields::draw(&self.form, &ctx.link().callback(|choice| choice)) }
                 { selectable(say!("Markup for your page"), &markup, 5) }
                 { local_link::warning() }

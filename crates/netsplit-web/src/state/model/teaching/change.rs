@@ -23,6 +23,8 @@ pub enum LessonChange {
     StartAgain,
     /// The name or id for the answer sheet.
     Sign(String),
+    /// Opens the lesson for the student with this id. The work so far stays with the run that it was done on.
+    Student(String),
     /// An answer to a prediction.
     Choose(Spot, usize),
     /// Plays the run to reveal the outcome of a prediction.

@@ -4,19 +4,22 @@ use netsplit_words::say;
 
 use super::super::{Effects, Model};
 use super::learning::Learning;
+use super::not_kept::NotKept;
 use super::stored_work::{StoredWork, Unreadable};
 use super::work::WorkingCopy;
 use crate::browser::Storage;
+use crate::parts::WORK;
 use crate::state::msg::{Msg, Origin};
 
-/// The characters that SCORM 1.2 grants a package. Some platforms take more, and others cut the rest off.
-const SCORM_ROOM: usize = 4_096;
+/// The characters that SCORM 1.2 grants a package, less one that its start page needs to send them again. Some
+/// platforms take more, and others cut the rest off.
+const SCORM_ROOM: usize = 4_095;
 
 /// What is known about the place that keeps the work.
 #[derive(Default)]
 pub struct Keeping {
-    /// Whether the last attempt to store succeeded; `None` while a host has not answered.
-    succeeds: Option<bool>,
+    /// The result of the last attempt to store; `None` before the first.
+    outcome: Option<Result<(), NotKept>>,
     /// Set if a newer page has stored the work.
     is_newer: bool,
     /// Says what the host has no room for.
@@ -46,18 +49,28 @@ impl Model {
     /// Why the student should take the work along before leaving, if there is a reason.
     pub fn warning_about_work(&self) -> Option<&str> {
         let has_work = self.lesson().is_some_and(|learning| !learning.work.get().is_empty());
-        match (self.keeping.succeeds, self.options.embed) {
+        match (self.keeping.outcome, self.options.embed) {
             _ if self.lesson_draft.is_some() => None,
             _ if self.keeping.is_newer => {
                 Some(say!("A newer version of this page stored your work, so this one cannot keep it."))
             }
-            (Some(false), false) => {
+            (Some(Err(_)), false) => {
                 Some(say!("This browser does not keep your work: its storage is blocked or full."))
             }
-            (Some(false), true) => Some(say!("The course does not keep your work.")),
-            (None, true) if has_work => Some(say!("This course page may not keep your work.")),
+            (Some(Err(reason)), true) => Some(reason.in_a_course()),
+            (None, true) if has_work => Some(NotKept::Unanswered.in_a_course()),
             _ => self.keeping.left_out.as_deref(),
         }
+    }
+
+    /// Whether that warning is news to a student who has begun to work.
+    pub(crate) fn is_warning_urgent(&self) -> bool {
+        self.keeping.outcome.is_some_and(|outcome| !outcome.is_err_and(NotKept::is_told_beforehand))
+    }
+
+    /// Whether the student has done something in a lesson that nothing has tried to keep yet.
+    pub(crate) fn has_work_only_here(&self) -> bool {
+        WORK.get().is_err() && self.lesson().is_some_and(|learning| !learning.work.get().is_empty())
     }
 
     /// Merges the open lesson's work with what is stored, and stores the result. Does nothing unless the work has
@@ -78,13 +91,17 @@ impl Model {
         if is_stored {
             learning.work.confirm();
         }
-        (self.keeping.succeeds, learning.stored_edits) = (Some(is_stored), Some(learning.work.edits()));
+        self.keeping.outcome = Some(if is_stored { Ok(()) } else { Err(NotKept::Refused) });
+        learning.stored_edits = Some(learning.work.edits());
         self.refresh()
     }
 
     /// Records whether the host keeps what is reported to it.
-    pub(crate) fn hear_of_keeping(&mut self, succeeds: bool) {
-        self.keeping.succeeds = Some(succeeds);
+    pub(crate) fn hear_of_keeping(&mut self, outcome: Result<(), NotKept>) {
+        if outcome == Err(NotKept::Unanswered) && self.keeping.outcome.is_some() {
+            return;
+        }
+        self.keeping.outcome = Some(outcome);
         self.revision += 1;
     }
 
@@ -115,6 +132,26 @@ impl Model {
                 self.keeping.closed.push((key, copy));
             }
         }
+        self.revision += 1;
+        self.follow_up(effects.unwrap_or_default())
+    }
+
+    /// Takes in what another tab or device has changed between two packed states, except where this page has too.
+    pub(crate) fn merge_work(&mut self, base: &str, changed: &str) -> Effects {
+        let (mut base, changed) = (StoredWork::unpack(base).unwrap_or_default(), StoredWork::unpack(changed));
+        self.keeping.is_newer |= matches!(changed, Err(Unreadable::Newer));
+        let Ok(StoredWork { mut lessons, code, .. }) = changed else { return Effects::default() };
+        if let Some(learning) = &mut self.lesson
+            && let Some(work) = lessons.remove(&learning.storage_key())
+        {
+            learning.work.rebase(base.lessons.remove(&learning.storage_key()).unwrap_or_default());
+            learning.merge(work);
+        }
+        let ours = self.sides.exercise().zip(self.code_in_editor());
+        let unchanged =
+            ours.filter(|(exercise, ours)| base.code.as_deref().unwrap_or(exercise.skeleton()) == ours);
+        let code = code.filter(|code| unchanged.is_some_and(|(_, ours)| ours != *code));
+        let effects = code.map(|code| self.update(Msg::Code(code)));
         self.revision += 1;
         self.follow_up(effects.unwrap_or_default())
     }

@@ -7,7 +7,8 @@
 //! | its predictions | `predictions` |
 //! | its goals: which are met, and the links that prove it | `goals`, [`goal_progress`] |
 //! | the user's position and answers | [`learning`], [`answers`] |
-//! | keeping the answers for the next visit | `work`, `stored_work`, `keeping` |
+//! | keeping the answers for the next visit | `work`, `stored_work`, `keeping`, [`not_kept`] |
+//! | showing them to the teacher in a platform | `interactions` |
 //! | opening and editing a teacher's own lesson | `own_lesson`, [`editing`] |
 //! | its commands and reported results | [`change`] |
 
@@ -16,8 +17,10 @@ pub mod change;
 pub mod editing;
 pub mod goal_progress;
 mod goals;
+mod interactions;
 pub(super) mod keeping;
 pub mod learning;
+pub mod not_kept;
 pub(crate) mod own_lesson;
 mod predictions;
 mod steps;
@@ -194,6 +197,14 @@ impl Model {
                 }
                 Effects::default()
             }
+            LessonChange::Student(id) => match self.lesson.as_ref().map(Learning::place) {
+                Some(place) => self.open_lesson(
+                    &place,
+                    Fragment { student: Some(id), ..Fragment::default() },
+                    Origin::Inside,
+                ),
+                None => Effects::default(),
+            },
             LessonChange::StartAgain => {
                 self.lesson.iter_mut().for_each(Learning::start_again);
                 self.ui.dialog = None;

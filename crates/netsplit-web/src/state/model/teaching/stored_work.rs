@@ -11,7 +11,7 @@ use super::work::Work;
 const VERSION: u64 = 1;
 
 /// Work on lessons, or on an exercise.
-#[derive(Serialize, Deserialize)]
+#[derive(Default, Serialize, Deserialize)]
 pub(super) struct StoredWork {
     /// The version of the form.
     work: u64,

@@ -107,6 +107,11 @@ impl WorkingCopy {
         self.base = stored;
     }
 
+    /// Says which work the next merge has in common with this copy.
+    pub(super) fn rebase(&mut self, base: Work) {
+        self.base = base;
+    }
+
     /// Records that storage has accepted the work.
     pub(super) fn confirm(&mut self) {
         self.base = self.work.clone();

@@ -1,0 +1,222 @@
+// The scripts of a SCORM package, between a platform that behaves as Moodle does and a student.
+'use strict';
+
+const assert = require('node:assert/strict');
+const { readFileSync } = require('node:fs');
+const { join } = require('node:path');
+const { test } = require('node:test');
+const vm = require('node:vm');
+const { Browser, GOALS, QUESTIONS, pack, unpack } = require('./browser.js');
+const { TestPlatform } = require('./platform.js');
+
+/** The script that the stories load too. */
+const Scorm12API = vm.runInThisContext(readFileSync(join(__dirname, '../../node_modules/scorm-again/dist/scorm12.js'), 'utf8'));
+const SEEDS = Number(process.env.NETSPLIT_SEEDS ?? 100);
+const STEPS = 40;
+const ALL_GOALS = Object.fromEntries(GOALS.map((goal) => [goal, 'met']));
+
+function setUp(hasStorage = true) {
+  const platform = new TestPlatform(Scorm12API);
+  const result = (student = 'ada') => {
+    const stored = platform.latest(student);
+    assert.deepEqual(platform.faults, []);
+    return { score: stored['cmi.core.score.raw'], status: stored['cmi.core.lesson_status'], work: unpack(stored['cmi.suspend_data']) };
+  };
+  return { platform, browser: new Browser(platform, hasStorage), result };
+}
+
+/**
+ * Picks from lists, with the generator of Park and Miller.
+ * @param {number} seed
+ */
+function picker(seed) {
+  let state = seed * 7919;
+  /** @type {<T>(items: readonly T[]) => T} */
+  const pick = (items) => {
+    state = (state * 48_271) % 2_147_483_647;
+    return items[state % items.length];
+  };
+  return pick;
+}
+
+/**
+ * Plays a random sequence, and compares the platform with a plain record of what the student did.
+ * @param {number} seed
+ * @param {boolean} hasFaults
+ */
+async function play(seed, hasFaults) {
+  const { platform, browser, result } = setUp();
+  const pick = picker(seed);
+  /** @type {Record<string, string>} */
+  const done = {};
+  const reviews = new Set();
+  const open = async () => {
+    const isReview = result().status === 'completed';
+    const tab = await browser.open('ada');
+    if (isReview) reviews.add(tab);
+    return tab;
+  };
+  /** @param {Record<string, string>} change */
+  const work = async (change) => {
+    const tab = pick(browser.tabs);
+    await tab?.do(change);
+    if (reviews.has(tab)) assert.match(tab.warning ?? '', /^review/);
+    else if (tab) Object.assign(done, change);
+  };
+  const healthy = [
+    () => platform.connection === 'up' && browser.tabs.length < 3 && open(),
+    () => platform.connection === 'up' && browser.tabs.length < 2 && open(),
+    // Few different answers, so that a value often returns to one that a tab has sent before.
+    () => work({ [pick(QUESTIONS)]: pick(['Yes.', 'No.', 'Perhaps.']) }),
+    () => work({ [pick(QUESTIONS)]: pick(['Yes.', 'No.']) }),
+    () => work({ [pick(GOALS)]: 'met' }),
+    () => work({ step: pick(['first', 'second', 'last']) }),
+    () => browser.tabs.length > 0 && browser.close(pick(browser.tabs)),
+    () => browser.wait(pick([100, 1000, 6000])),
+  ];
+  const faults = [
+    () => browser.connect(pick(/** @type {const} */ (['up', 'up', 'offline', 'expired'])), pick([true, false])),
+    () => Object.assign(platform, { nextCommit: pick(['fails', 'vanishes']) }),
+    () => browser.tabs.length > 0 && pick([true, false]) && browser.kill(pick(browser.tabs)),
+  ];
+  for (let step = 0; step < STEPS; step++) {
+    await pick(hasFaults ? [...healthy, ...faults] : healthy)();
+    if (!hasFaults) assert.ok(browser.tabs.every((tab) => reviews.has(tab) || !tab.hasWarned), 'a healthy visit warns');
+  }
+  for (const tab of browser.tabs) await browser.close(tab);
+  Object.assign(platform, { connection: 'up', nextCommit: undefined });
+  // Without faults, nothing may depend on a further visit.
+  const last = hasFaults ? await open() : undefined;
+  if (last) await browser.wait(2000).then(() => browser.close(last));
+
+  const met = GOALS.filter((goal) => done[goal]).length;
+  assert.equal(Number(result().score ?? 0).toFixed(2), ((100 * met) / GOALS.length).toFixed(2));
+  if (last) assert.deepEqual(last.work, done, 'the page shows all work');
+  if (last?.warning === 'review_lacks_work') return;
+  assert.deepEqual(result().work, done);
+  if (reviews.has(last)) return;
+  const responses = [...GOALS, ...QUESTIONS].map((_, index) => platform.latest('ada')[`cmi.interactions.${index}.student_response`]);
+  assert.deepEqual(responses, [...GOALS, ...QUESTIONS].map((name) => done[name]));
+}
+
+for (const hasFaults of [false, true]) {
+  test(`random visits ${hasFaults ? 'with' : 'without'} faults lose no point, and no answer in silence`, async () => {
+    /** @type {string[]} */
+    const failures = [];
+    for (let seed = 1; seed <= SEEDS; seed++) await play(seed, hasFaults).catch((error) => failures.push(`seed ${seed}: ${error.message}`));
+    assert.equal(failures.length, 0, `${failures.length} of ${SEEDS} seeds fail; ${failures[0]}`);
+  });
+}
+
+for (const fault of /** @type {const} */ (['offline', 'expired', 'fails'])) {
+  test(`a commit that is ${fault} warns until everything has been sent again`, async () => {
+    const { platform, browser, result } = setUp();
+    const tab = await browser.open('ada');
+    if (fault === 'fails') platform.nextCommit = fault;
+    else await browser.connect(fault, false);
+    await tab.do({ ...ALL_GOALS, why: 'Mine.' });
+    assert.deepEqual([tab.warning, result().score], ['delayed', undefined]);
+    await browser.connect('up', false);
+    await browser.wait(5000);
+    assert.deepEqual([tab.warning, result()], [undefined, { score: '100', status: 'incomplete', work: tab.work }]);
+    assert.equal(platform.latest('ada')['cmi.interactions.3.student_response'], 'Mine.');
+  });
+}
+
+test('without storage, a healthy visit has no warning, and a failed commit promises no copy', async () => {
+  const { browser, result } = setUp(false);
+  const tab = await browser.open('ada');
+  await tab.do({ goal1: 'met' });
+  assert.deepEqual([tab.hasWarned, result().score], [false, '33.33']);
+  await browser.connect('offline');
+  assert.equal(tab.warning, 'not_stored');
+});
+
+test('a server that refuses probes causes no warning', async () => {
+  const { platform, browser } = setUp();
+  platform.fetch = async () => ({ ok: false });
+  const tab = await browser.open('ada');
+  await tab.do({ goal1: 'met' });
+  assert.equal(tab.hasWarned, false);
+});
+
+test('the attempt ends with every point and the last step, and has the time in view', async () => {
+  const { platform, browser, result } = setUp();
+  const tab = await browser.open('ada');
+  await tab.do(ALL_GOALS);
+  assert.equal(result().status, 'incomplete');
+  await browser.wait(3_725_000);
+  await tab.do({ step: 'last' });
+  await browser.open('bob');
+  await browser.wait(60_000);
+  await browser.close(tab);
+  assert.deepEqual([result().status, platform.latest('ada')['cmi.core.session_time']], ['completed', '01:02:05']);
+});
+
+test('a preview and a review write nothing, and say so at once', async () => {
+  const { platform, browser } = setUp();
+  for (const [how, warning] of /** @type {const} */ ([['preview', 'preview'], ['enter', 'review']])) {
+    const [before, tab] = [{ ...platform.latest('ada') }, await browser.open('ada', how)];
+    assert.equal(tab.warning, warning);
+    await tab.do({ goal1: 'met', why: 'Changed.' });
+    await browser.wait(2000).then(() => browser.close(tab));
+    assert.deepEqual(platform.latest('ada'), before);
+    const real = await browser.open('ada');
+    assert.equal(real.work.why, undefined);
+    await real.do({ ...ALL_GOALS, step: 'last' }).then(() => browser.close(real));
+  }
+});
+
+test('another student and a new attempt start empty', async () => {
+  const { browser } = setUp();
+  const first = await browser.open('ada');
+  await browser.connect('offline');
+  await first.do({ why: 'Mine.' }).then(() => browser.close(first));
+  await browser.connect('up');
+  assert.deepEqual((await browser.open('bob')).work, {});
+  assert.deepEqual((await browser.open('ada')).work, { why: 'Mine.' });
+  assert.deepEqual((await browser.open('ada', 'new attempt')).work, {});
+});
+
+test('two tabs that were launched before either had written share one attempt', async () => {
+  const { platform, browser, result } = setUp();
+  const late = platform.launch('ada');
+  await (await browser.open('ada')).do({ goal1: 'met' });
+  await (await browser.start(late, 0)).do({ goal2: 'met' });
+  assert.deepEqual(result().work, { goal1: 'met', goal2: 'met' });
+});
+
+test('work that is still to be sent is merged with that of another device', async () => {
+  const { platform, browser, result } = setUp();
+  const laptop = await browser.open('ada');
+  await laptop.do({ goal1: 'met', why: 'First.' });
+  await browser.connect('offline');
+  await laptop.do({ how: 'Offline.' }).then(() => browser.close(laptop));
+  await browser.connect('up');
+  await (await new Browser(platform).open('ada')).do({ goal2: 'met', why: 'Second.' });
+  await browser.open('ada').then(() => browser.wait(2000));
+  assert.deepEqual(result().work, { goal1: 'met', goal2: 'met', why: 'Second.', how: 'Offline.' });
+});
+
+test('what a second open device has overwritten returns with the next visit', async () => {
+  const { platform, browser, result } = setUp();
+  const [laptop, phone] = [await browser.open('ada'), await new Browser(platform).open('ada')];
+  await laptop.do({ goal1: 'met', goal2: 'met' }).then(() => browser.close(laptop));
+  await phone.do({ why: 'Mine.' });
+  assert.equal(result().score, '0');
+  await browser.open('ada').then(() => browser.wait(2000));
+  assert.deepEqual(result(), { score: '66.67', status: 'incomplete', work: { goal1: 'met', goal2: 'met', why: 'Mine.' } });
+});
+
+test('stored work without a location opens, and gets the score that it lacks', async () => {
+  const { platform, browser, result } = setUp();
+  Object.assign(platform.latest('ada'), { 'cmi.suspend_data': pack(ALL_GOALS), 'cmi.core.score.raw': '50' });
+  await browser.open('ada').then(() => browser.wait(0));
+  assert.deepEqual(result(), { score: '100', status: 'incomplete', work: ALL_GOALS });
+});
+
+test('a response that is too long is cut between characters', async () => {
+  const { platform, browser } = setUp();
+  await (await browser.open('ada')).do({ goal1: 'met', why: '🙂'.repeat(200) });
+  assert.equal(platform.latest('ada')['cmi.interactions.3.student_response'], `${'🙂'.repeat(126)}…`);
+});

@@ -1,0 +1,103 @@
+// A learning platform that behaves as Moodle does. The stories load it into a page, and the tests here into Node.
+//
+// - A tab reads the stored values once, when it is launched. The last write wins.
+// - A commit sends only what has changed since the tab last tried, even if that attempt failed.
+// - Without a connection, a commit answers "true".
+// - Whatever a preview or a review writes is stored.
+//
+// scorm-again checks the data model. The limits of SCORM 1.2, which it relaxes, are checked here.
+'use strict';
+
+/** @typedef {Record<string, string>} Values */
+
+/** @type {[RegExp, number][]} */
+const LIMITS = [[/suspend_data$/, 4096], [/student_response$/, 255]];
+
+class TestPlatform {
+  /** The attempts of each student. @type {Record<string, Values[]>} */
+  attempts = {};
+  /** @type {'up' | 'offline' | 'expired'} */
+  connection = 'up';
+  /** What happens to the next commit although the connection is up. @type {'fails' | 'vanishes' | undefined} */
+  nextCommit;
+  /** Calls that the standard forbids. @type {string[]} */
+  faults = [];
+  finishes = 0;
+  #Api;
+
+  /** @param {new (settings: object) => any} Api scorm-again's Scorm12API. */
+  constructor(Api) {
+    this.#Api = Api;
+  }
+
+  /** @param {string} student */
+  latest(student) {
+    this.attempts[student] ??= [{}];
+    return this.attempts[student][this.attempts[student].length - 1];
+  }
+
+  /**
+   * The API of a new tab.
+   * @param {string} student
+   * @param {'enter' | 'preview' | 'new attempt'} how
+   */
+  launch(student, how = 'enter') {
+    if (how === 'new attempt') this.attempts[student].push({});
+    const stored = this.latest(student);
+    const isOver = stored['cmi.core.lesson_status'] === 'completed';
+    /** @type {Values} */
+    const values = { ...stored };
+    const sent = { ...stored };
+    const lesson_mode = how === 'preview' ? 'browse' : isOver ? 'review' : 'normal';
+    /** @type {Values} */
+    const given = { 'cmi.core.student_id': student, 'cmi.core.lesson_mode': lesson_mode };
+    const model = new this.#Api({ logLevel: 5 });
+    let isFinished = false;
+    const commit = () => {
+      const changed = Object.entries(values).filter(([name, value]) => sent[name] !== value);
+      Object.assign(sent, values);
+      return this.#receive(stored, Object.fromEntries(changed));
+    };
+    return {
+      LMSInitialize: () => model.LMSInitialize(''),
+      /** @param {string} name */
+      LMSGetValue: (name) => given[name] ?? values[name] ?? '',
+      /** @type {(name: string, value: string) => string} */
+      LMSSetValue: (name, value) => {
+        if (LIMITS.some(([names, most]) => names.test(name) && value.length > most)) return 'false';
+        if (isFinished || model.LMSSetValue(name, value) !== 'true') {
+          this.faults.push(`${name} = ${value}`);
+          return 'false';
+        }
+        values[name] = name.endsWith('score.raw') ? String(Number(value)) : value;
+        return 'true';
+      },
+      LMSCommit: commit,
+      LMSFinish: () => {
+        values['cmi.core.lesson_status'] ??= 'completed';
+        isFinished = true;
+        this.finishes++;
+        return commit();
+      },
+    };
+  }
+
+  /**
+   * @param {Values} stored
+   * @param {Values} changed
+   */
+  #receive(stored, changed) {
+    const fate = this.connection === 'up' ? this.nextCommit : this.connection;
+    this.nextCommit = undefined;
+    if (!fate) Object.assign(stored, changed);
+    return String(fate !== 'fails' && fate !== 'expired');
+  }
+
+  /** The answer to a request for a file of the package. */
+  async fetch() {
+    if (this.connection === 'offline') throw new TypeError('Failed to fetch');
+    return { ok: this.connection === 'up' };
+  }
+}
+
+if (typeof module === 'object') module.exports = { TestPlatform };

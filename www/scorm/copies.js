@@ -1,0 +1,196 @@
+// The browser's copy of each attempt. All tabs work on it, and whatever a tab sends to the platform comes from it.
+// It is in IndexedDB, since Moodle empties the local storage whenever its caches are purged.
+'use strict';
+
+/** The lesson does not wait longer for the database. */
+const DATABASE_MS = 3000;
+/** A platform's page starts its package within this time. */
+const LAUNCH_MS = 60_000;
+
+function randomId() {
+  return crypto.getRandomValues(new Uint32Array(2)).join('-');
+}
+
+/** Values by key, in the database if there is one, and otherwise until the tab closes. */
+class Store {
+  /** Whether the last change was stored for good. */
+  isDurable = false;
+  #memory = new Map();
+  /** @type {Promise<IDBDatabase | undefined>} */
+  #database;
+
+  /** @param {boolean} mayStore */
+  constructor(mayStore) {
+    this.#database = new Promise((resolve) => {
+      if (!mayStore) return resolve(undefined);
+      const request = indexedDB.open('netsplit-scorm');
+      request.onupgradeneeded = () => request.result.createObjectStore('copies');
+      request.onsuccess = () => resolve(request.result);
+      request.onerror = () => resolve(undefined);
+      setTimeout(resolve, DATABASE_MS);
+    }).catch(() => undefined);
+  }
+
+  /**
+   * Replaces a value, without another tab coming in between.
+   * @template T
+   * @param {string[]} key
+   * @param {(value: T | undefined) => T} change
+   * @returns {Promise<T>}
+   */
+  async update(key, change) {
+    const [database, name] = [await this.#database, JSON.stringify(key)];
+    /** @type {T | undefined} */
+    let value;
+    this.isDurable = await new Promise((resolve) => {
+      if (!database) return resolve(false);
+      const transaction = database.transaction('copies', 'readwrite');
+      const store = transaction.objectStore('copies');
+      const request = store.get(name);
+      request.onsuccess = () => {
+        value = change(request.result ?? this.#memory.get(name));
+        store.put(value, name);
+      };
+      transaction.oncomplete = () => resolve(true);
+      transaction.onabort = () => resolve(false);
+    }).catch(() => false);
+    // A full database would answer with an older value from now on.
+    if (!this.isDurable) this.#database = Promise.resolve(undefined);
+    value ??= change(this.#memory.get(name));
+    this.#memory.set(name, value);
+    return value;
+  }
+}
+
+/**
+ * SCORM does not number attempts, so the first visit of each puts a random name into `lesson_location`. The value is
+ * that name, the id of the copy that wrote last, and its revision.
+ */
+class Attempt {
+  #platform;
+  #store;
+  #task;
+  #name;
+
+  /**
+   * @param {Platform} platform
+   * @param {string} task
+   */
+  constructor(platform, task) {
+    this.#platform = platform;
+    this.#task = task;
+    // Without an id, the next student at this computer would get the work.
+    this.#store = new Store(platform.student !== '');
+    this.#name = platform.stored.location.split(' ')[0];
+  }
+
+  get isDurable() {
+    return this.#store.isDurable;
+  }
+
+  /** Names the attempt if the platform has no name for it. */
+  async begin() {
+    if (this.#name) return this.noteArrival();
+    // The name may never have arrived, or only after this tab's platform had read its values.
+    const outdatedSince = Math.max(this.#platform.loadedAt, Date.now() - LAUNCH_MS);
+    const latest = await this.#updateLatest((known) =>
+      known && (known.arrivedAt ?? Infinity) > outdatedSince ? known : { name: randomId() });
+    this.#name = latest.name;
+  }
+
+  /** Records that the platform has the name. From then on, a visit without one is a new attempt. */
+  async noteArrival() {
+    await this.#updateLatest((known) =>
+      known && known.name !== this.#name ? known : { name: this.#name, arrivedAt: known?.arrivedAt ?? Date.now() });
+  }
+
+  /** @param {(known: LatestAttempt | undefined) => LatestAttempt} change */
+  #updateLatest(change) {
+    return this.#store.update(['latest', this.#platform.student, this.#task, location.pathname], change);
+  }
+
+  /**
+   * Changes the copy, and returns it.
+   * @param {(copy: Copy) => void} change
+   */
+  update(change) {
+    return this.#store.update(['copy', this.#platform.student, this.#task, this.#name], (/** @type {Copy | undefined} */ known) => {
+      const copy = known ?? emptyCopy();
+      change(copy);
+      return copy;
+    });
+  }
+
+  /**
+   * What the platform should have.
+   * @param {Copy} copy
+   * @returns {Stored}
+   */
+  valuesOf(copy) {
+    const { id, revision, work, score, interactions } = copy;
+    return { location: `${this.#name} ${id} ${revision}`, work, score, interactions, isComplete: isComplete(copy) };
+  }
+}
+
+/** @returns {Copy} */
+function emptyCopy() {
+  return { id: randomId(), revision: 0, work: '', unmerged: [], delivered: '', adopted: '', interactions: [] };
+}
+
+/**
+ * This status ends the attempt, so a student who has every point but has not read to the end does not get it.
+ * @param {Copy} copy
+ */
+function isComplete(copy) {
+  return copy.score === 100 && copy.hasReachedEnd === true;
+}
+
+/**
+ * Takes in what the platform has, unless that is an earlier state of this copy.
+ * @param {Copy} copy
+ * @param {Stored} stored
+ */
+function adopt(copy, { location, work, score }) {
+  if (score !== undefined) copy.score = Math.max(copy.score ?? 0, score);
+  const [, id, revision] = location.split(' ');
+  const isEarlier = id === copy.id && Number(revision) <= copy.revision;
+  if (isEarlier || ['', copy.work, copy.delivered, copy.adopted].includes(work)) return;
+  // Only the page can read work, so it merges what both have changed.
+  if (copy.work !== copy.delivered) copy.unmerged.push([copy.delivered, copy.work]);
+  // The other device may have been open all along, and never have had what was delivered from here.
+  if (copy.work) copy.unmerged.push(['', copy.work]);
+  Object.assign(copy, { work, delivered: work, adopted: work, interactions: [], revision: copy.revision + 1 });
+}
+
+/**
+ * Takes in a report of the page. Returns whether there is something new for the platform.
+ * @param {Copy} copy
+ * @param {PageReport} report
+ * @param {boolean} isCurrent Whether the page knew all work in this copy.
+ */
+function record(copy, { points, work, at_end, interactions = [] }, isCurrent) {
+  const summary = () => JSON.stringify([copy.work, copy.score, copy.hasReachedEnd, copy.interactions]);
+  const before = summary();
+  copy.score = Math.max(copy.score ?? 0, Math.round((10_000 * points[0]) / points[1]) / 100);
+  copy.hasReachedEnd ||= at_end;
+  if (isCurrent) {
+    copy.work = work ?? copy.work;
+    copy.unmerged = [];
+    copy.interactions = interactions.map((now, index) => latestOf(copy.interactions[index], now));
+  }
+  const hasChanged = summary() !== before;
+  if (hasChanged) copy.revision++;
+  return hasChanged;
+}
+
+/**
+ * A result stays, as its point does. So does a response that the page has had to forget.
+ * @param {Interaction | undefined} before
+ * @param {Interaction} now
+ */
+function latestOf(before, now) {
+  if (!before || before.student_response === null) return now;
+  // The teacher has replaced the package, and this position has another question.
+  const kept = before.id === now.id ? before : { student_response: '', result: 'neutral' };
+  return { ...now, student_response: now.student_response ?? kept.student_response, result: now.result ?? kept.result };
+}

@@ -1,0 +1,148 @@
+// The learning platform, through its SCORM 1.2 API.
+'use strict';
+
+/** The longest response of an interaction that every platform takes. */
+const RESPONSE_LENGTH = 255;
+/** A request without an answer in this time counts as lost. */
+const PROBE_MS = 10_000;
+
+class Platform {
+  #host = Platform.#find(window) ?? Platform.#find(window.opener) ?? Platform.#find(window.top?.opener);
+  #api = this.#host?.API;
+  #hasAnsweredProbe = false;
+
+  /** The platform's values are no newer than this time, since it reads them once, when its page loads. */
+  loadedAt = this.#host?.performance.timeOrigin ?? 0;
+  // A visit that wrote nothing has not finished, and then a second start in the same window is refused.
+  isOpen = String(this.#api?.LMSInitialize('')) === 'true' || this.#get('cmi.core.student_id') !== '';
+  student = this.#get('cmi.core.student_id');
+  mode = this.#get('cmi.core.lesson_mode');
+
+  /** @type {Stored} */
+  stored = {
+    location: this.#get('cmi.core.lesson_location').trim(),
+    work: this.#get('cmi.suspend_data').trim(),
+    score: Math.round(100 * Number(this.#get('cmi.core.score.raw'))) / 100 || undefined,
+    isComplete: ['completed', 'passed'].includes(this.#get('cmi.core.lesson_status')),
+    interactions: [],
+  };
+
+  /**
+   * Looks for the API in a window and in those around it.
+   * @param {Window | null | undefined} place
+   * @returns {Window | undefined}
+   */
+  static #find(place) {
+    if (!place) return undefined;
+    try {
+      if (place.API) return place;
+    } catch {
+      // This window belongs to another site, but its parent may not.
+    }
+    return place.parent === place ? undefined : Platform.#find(place.parent);
+  }
+
+  /**
+   * Returns whether the platform says that it has stored the values. It may say so although they never arrive.
+   * @param {Stored} values
+   */
+  commit(values) {
+    const isAccepted = this.#setAll(values, '');
+    return String(this.#api?.LMSCommit('')) === 'true' && isAccepted;
+  }
+
+  /**
+   * Moodle sends only what has changed since it last tried, so a lost value is never sent again. This commits values
+   * that differ as little as possible from the real ones, which makes the next commit send all of those.
+   * @param {Stored} values
+   */
+  prepareRepeat(values) {
+    // A gradebook rounds this difference away.
+    const score = values.score && Number((values.score - 0.000_001).toFixed(6));
+    const interactions = values.interactions.map(({ id, type, student_response, result }) => ({
+      id: `${id}_`,
+      type: type === 'fill-in' ? 'performance' : 'fill-in',
+      student_response,
+      result: result && 'unanticipated',
+    }));
+    this.#setAll({ ...values, score, interactions, isComplete: false }, ' ');
+    this.#api?.LMSCommit('');
+  }
+
+  /** Whether the platform's server answers, and still knows the student. */
+  async isReachable() {
+    const timeout = new AbortController();
+    const timer = setTimeout(() => timeout.abort(), PROBE_MS);
+    // An expired session redirects to the login page.
+    const isOk = await fetch(location.href, { method: 'HEAD', cache: 'no-store', redirect: 'manual', signal: timeout.signal })
+      .then((response) => response.ok, () => false);
+    clearTimeout(timer);
+    this.#hasAnsweredProbe ||= isOk;
+    // A server that has just delivered this page but never answers the probe does not allow it.
+    return isOk || (!this.#hasAnsweredProbe && navigator.onLine);
+  }
+
+  /** @param {number} milliseconds */
+  setSessionTime(milliseconds) {
+    const seconds = Math.round(milliseconds / 1000);
+    const parts = [seconds / 3600, (seconds / 60) % 60, seconds % 60];
+    this.#set('cmi.core.session_time', parts.map((part) => String(Math.floor(part)).padStart(2, '0')).join(':'));
+  }
+
+  finish() {
+    this.#api?.LMSFinish('');
+    this.#api = undefined;
+  }
+
+  /**
+   * Returns whether the work, the score and the status were accepted.
+   * @param {Stored} values
+   * @param {string} padding It is added to each text.
+   */
+  #setAll({ location, work, score, isComplete, interactions }, padding) {
+    const results = [
+      !work || this.#set('cmi.suspend_data', work + padding),
+      score === undefined || this.#set('cmi.core.score.raw', String(score)),
+      // Without a status, a platform counts the package as completed.
+      this.stored.isComplete || this.#set('cmi.core.lesson_status', isComplete ? 'completed' : 'incomplete'),
+    ];
+    this.#set('cmi.core.lesson_location', location + padding);
+    // Without this, a platform forgets the work.
+    this.#set('cmi.core.exit', 'suspend');
+    // A platform need not have any of the following.
+    if (score !== undefined) {
+      this.#set('cmi.core.score.min', '0');
+      this.#set('cmi.core.score.max', '100');
+    }
+    interactions.forEach((interaction, index) => this.#setInteraction(`cmi.interactions.${index}`, interaction, padding));
+    return results.every(Boolean);
+  }
+
+  /**
+   * @param {string} name
+   * @param {Interaction} interaction
+   * @param {string} padding
+   */
+  #setInteraction(name, { id, type, student_response: response, result }, padding) {
+    if (!this.#set(`${name}.id`, id)) return;
+    this.#set(`${name}.type`, type);
+    if (result) this.#set(`${name}.result`, result);
+    if (response === null || this.#set(`${name}.student_response`, response + padding)) return;
+    // Half of a surrogate pair could not be sent.
+    const start = response.slice(0, RESPONSE_LENGTH - 2).replace(/[\ud800-\udbff]$/, '');
+    this.#set(`${name}.student_response`, `${start}…${padding}`);
+  }
+
+  /** @param {string} name */
+  #get(name) {
+    return String(this.#api?.LMSGetValue(name) ?? '');
+  }
+
+  /**
+   * @param {string} name
+   * @param {string} value
+   */
+  #set(name, value) {
+    return String(this.#api?.LMSSetValue(name, value)) === 'true';
+  }
+}

@@ -1,0 +1,72 @@
+// The data that the scripts of a package share, for the type check alone.
+
+/** What a learning platform offers a SCORM 1.2 package. Every result is a string. */
+interface ScormApi {
+  LMSInitialize(empty: ''): string;
+  LMSGetValue(name: string): string;
+  LMSSetValue(name: string, value: string): string;
+  LMSCommit(empty: ''): string;
+  LMSFinish(empty: ''): string;
+}
+
+interface Window {
+  API?: ScormApi;
+}
+
+/** A prediction, a goal or a question, with SCORM's names. `null` leaves a value as it is. */
+interface Interaction {
+  id: string;
+  type: string;
+  student_response: string | null;
+  result: string | null;
+}
+
+/** What a platform has of an attempt. Its interactions cannot be read back. */
+interface Stored {
+  location: string;
+  work: string;
+  score?: number;
+  isComplete: boolean;
+  interactions: Interaction[];
+}
+
+/** The state in a report of the page; embed/messages.schema.json describes it. */
+interface PageReport {
+  task?: string;
+  points: [number, number];
+  work?: string;
+  turn?: number;
+  at_end?: boolean;
+  interactions?: Interaction[];
+}
+
+/** Packed work before and after a change. */
+type Change = [string, string];
+
+/** The browser's copy of an attempt. */
+interface Copy {
+  id: string;
+  /** Grows with every change of what the platform should have. */
+  revision: number;
+  work: string;
+  /** Changes of this browser that `work` lacks, since it came from another device. */
+  unmerged: Change[];
+  /** The work that the platform is known to have had last. */
+  delivered: string;
+  /** The work that came from another device last. */
+  adopted: string;
+  /** Never decreases. */
+  score?: number;
+  hasReachedEnd?: boolean;
+  interactions: Interaction[];
+  /** The tab that committed last, whether that arrived, and whether it had the status `completed`. */
+  sender?: string;
+  hasArrived?: boolean;
+  isSentComplete?: boolean;
+}
+
+/** The last attempt that this browser has named, and when the platform was first known to have that name. */
+interface LatestAttempt {
+  name: string;
+  arrivedAt?: number;
+}
