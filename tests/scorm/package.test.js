@@ -123,6 +123,17 @@ for (const fault of /** @type {const} */ (['offline', 'expired', 'fails'])) {
   });
 }
 
+test('a tab sends what another tab has left behind', async () => {
+  const { browser, result } = setUp();
+  const [first, second] = [await browser.open('ada'), await browser.open('ada')];
+  await browser.connect('expired', false);
+  await second.do({ goal1: 'met' }).then(() => browser.close(second));
+  await browser.show(first).then(() => browser.wait(5000));
+  assert.equal(first.warning, 'delayed');
+  await browser.connect('up', false).then(() => browser.wait(5000));
+  assert.deepEqual([first.warning, result().score], [undefined, '33.33']);
+});
+
 test('without storage, a healthy visit has no warning, and a failed commit promises no copy', async () => {
   const { browser, result } = setUp(false);
   const tab = await browser.open('ada');
@@ -215,8 +226,8 @@ test('stored work without a location opens, and gets the score that it lacks', a
   assert.deepEqual(result(), { score: '100', status: 'incomplete', work: ALL_GOALS });
 });
 
-test('a response that is too long is cut between characters', async () => {
+test('a response that is too long is one line, and is cut between characters', async () => {
   const { platform, browser } = setUp();
-  await (await browser.open('ada')).do({ goal1: 'met', why: '🙂'.repeat(200) });
-  assert.equal(platform.latest('ada')['cmi.interactions.3.student_response'], `${'🙂'.repeat(126)}…`);
+  await (await browser.open('ada')).do({ goal1: 'met', why: `a\nb ${'🙂'.repeat(200)}` });
+  assert.equal(platform.latest('ada')['cmi.interactions.3.student_response'], `a ↵ b ${'🙂'.repeat(123)}…`);
 });

@@ -145,6 +145,11 @@ function isComplete(copy) {
   return copy.score === 100 && copy.hasReachedEnd === true;
 }
 
+/** @param {Copy} copy */
+function isDelivered(copy) {
+  return copy.hasArrived === true && copy.delivered === copy.work;
+}
+
 /**
  * Takes in what the platform has, unless that is an earlier state of this copy.
  * @param {Copy} copy

@@ -123,11 +123,14 @@ class Platform {
    * @param {Interaction} interaction
    * @param {string} padding
    */
-  #setInteraction(name, { id, type, student_response: response, result }, padding) {
+  #setInteraction(name, { id, type, student_response, result }, padding) {
     if (!this.#set(`${name}.id`, id)) return;
     this.#set(`${name}.type`, type);
     if (result) this.#set(`${name}.result`, result);
-    if (response === null || this.#set(`${name}.student_response`, response + padding)) return;
+    if (student_response === null) return;
+    // Some platforms take only one line.
+    const response = student_response.trim().replace(/\s*[\n\r\u2028\u2029]\s*/g, ' ↵ ');
+    if (this.#set(`${name}.student_response`, response + padding)) return;
     // Half of a surrogate pair could not be sent.
     const start = response.slice(0, RESPONSE_LENGTH - 2).replace(/[\ud800-\udbff]$/, '');
     this.#set(`${name}.student_response`, `${start}…${padding}`);

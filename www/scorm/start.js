@@ -23,7 +23,7 @@ let problem = mayWrite ? undefined : { browse: 'preview', review: 'review' }[pla
 const page = { work: '', turn: 0 };
 /** A report that is still on its way into the database. @type {PageReport | undefined} */
 let unrecorded;
-/** @type {{ isDue: boolean, isBusy: boolean, timer?: number }} */
+/** @type {{ isDue: boolean, isBusy: boolean, timer?: number, takeOver?: number }} */
 const sending = { isDue: false, isBusy: false };
 /** The time during which the tab was in view. */
 const visit = { milliseconds: 0, since: performance.now(), isInView: !document.hidden };
@@ -99,7 +99,16 @@ async function take(report) {
 async function refresh() {
   await opened;
   copy = await attempt.update(() => {});
-  if (!document.hidden) share();
+  if (document.hidden) return;
+  share();
+  clearTimeout(sending.takeOver);
+  sending.takeOver = setTimeout(takeOver, RETRY_MS);
+}
+
+/** The tab in which work was done may have closed before that arrived. */
+async function takeOver() {
+  copy = await attempt.update(() => {});
+  if (!isDelivered(copy)) await send();
 }
 
 /** Gives the page what other tabs have done. It merges that with its own changes, and reports the result. */
@@ -170,6 +179,7 @@ function timeSpent() {
 function leave() {
   if (unrecorded) record(copy, unrecorded, unrecorded.turn === page.turn && copy.work === page.work);
   platform.setSessionTime(timeSpent());
+  // Another tab would not learn of this commit, so it is made only for work that this one has to send.
   if (unrecorded || sending.isDue || sending.isBusy) platform.commit(attempt.valuesOf(copy));
   platform.finish();
   otherTabs.close();

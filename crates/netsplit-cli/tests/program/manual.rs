@@ -62,6 +62,7 @@ fn folder_for(page: &str) -> PathBuf {
     let solution = fs::read_to_string(folder.join("ada.rhai")).expect("it was copied");
     let write = |name: &str, text: String| fs::write(folder.join(name), text).expect(name);
     write("answers.csv", format!("name,link\nAda,{}\n", link(&solution)));
+    write("participants.csv", "Name,Email address\nAda,ada@example.org\n".to_owned());
     write("exercise.json", exercise(10).to_json());
     // That page has the reader create it.
     if page != "writing-a-protocol.md" {
