@@ -10,3 +10,4 @@ mod lesson_instructions;
 mod own_lesson;
 mod scorm;
 mod student;
+mod unkept_work;
