@@ -32,7 +32,7 @@ pub fn by_question<'a>(assignment: &Assignment, students: &'a [Submission]) -> V
         for answer in &student.answers {
             let mut own = Question::new(&answer.step, &answer.question);
             own.answers.push((student, &answer.text));
-            match questions.iter_mut().find(|it| (&it.step, &it.ask) == (&own.step, &own.ask)) {
+            match questions.iter_mut().find(|it| it.letters().eq(own.letters())) {
                 Some(known) => known.answers.append(&mut own.answers),
                 None => questions.push(own),
             }
@@ -42,9 +42,13 @@ pub fn by_question<'a>(assignment: &Assignment, students: &'a [Submission]) -> V
 }
 
 impl Question<'_> {
+    /// Editors and mail programs change spaces and quotation marks.
+    fn letters(&self) -> impl Iterator<Item = char> {
+        self.step.chars().chain(self.ask.chars()).filter(|it| it.is_alphanumeric() || "<>=+".contains(*it))
+    }
+
     fn new(step: &str, ask: &str) -> Self {
-        let [step, ask] = [step, ask].map(|text| Vec::from_iter(text.split_whitespace()).join(" "));
-        Self { step, ask, answers: Vec::new() }
+        Self { step: step.to_owned(), ask: ask.to_owned(), answers: Vec::new() }
     }
 }
 

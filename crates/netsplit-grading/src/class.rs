@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use netsplit_scenarios::exercise::Exercise;
 use netsplit_words::say;
 
-use crate::class_list::{ClassList, Origin};
+use crate::class_list::{ClassList, Origin, plain_id};
 use crate::handed_in::{NoStudents, Paper, Sheet, Submission};
 use crate::identical;
 
@@ -38,6 +38,7 @@ pub fn roll(files: &[(&str, &Paper)], list: Option<&ClassList>) -> Roll {
         None => Roll { students: unlisted(files), ..Roll::default() },
     };
     note_shared_ids(&mut roll.students);
+    roll.students.iter_mut().for_each(note_foreign_runs);
     identical::note(&mut roll.students);
     roll
 }
@@ -73,11 +74,15 @@ fn matched(files: &[(&str, &Paper)], list: &ClassList) -> Roll {
             }
             let owner = found.or(list.assigned.get(&origin).copied());
             let Some((owner, member)) = owner.and_then(|at| Some((at, list.members.get(at)?))) else {
-                student.is_unmatched = true;
-                student.doubts.push(say!("this matches nobody in the class list").to_owned());
+                student.is_unidentified = true;
+                student.doubts.push(say!("this matches no single student in the class list").to_owned());
                 roll.students.push(student);
                 continue;
             };
+            // A personal seed may come from any id that the list has for the student.
+            let seeds = student.fragments().filter_map(|fragment| fragment.student);
+            let own_seeds = Vec::from_iter(seeds.filter(|id| list.called(id).contains(&owner)));
+            student.ids.extend(own_seeds);
             (student.listed_name, student.known_as) = (Some(member.name.clone()), member.known_as.clone());
             if let Some((known, other)) = owned.get_mut(&owner) {
                 merge((known, other), (student, file));
@@ -136,8 +141,26 @@ fn signed(mut student: Submission, file: &str) -> Submission {
 /// A gradebook would keep only one of two rows with the same id.
 fn note_shared_ids(students: &mut [Submission]) {
     let counts = counted(students.iter().map(|student| student.known_as.id.to_lowercase()));
-    for student in students.iter_mut().filter(|it| counts.get(&it.known_as.id.to_lowercase()) > Some(&1)) {
+    let is_shared = |it: &Submission| counts.get(&it.known_as.id.to_lowercase()) > Some(&1);
+    for student in students.iter_mut().filter(|it| it.listed_name.is_none() && is_shared(it)) {
         student.doubts.push(say!("another row has the same id").to_owned());
+        student.is_unidentified = true;
+    }
+}
+
+/// A name and an id may both be right, but two addresses or two numbers are two students.
+fn note_foreign_runs(student: &mut Submission) {
+    let Some(Sheet { signature: Some(signature), student: Some(id), .. }) = &student.sheet else { return };
+    let is_address: fn(&str) -> bool = |text| text.contains('@') && !text.contains(' ');
+    let is_number: fn(&str) -> bool = |text| text.bytes().all(|byte| byte.is_ascii_digit());
+    let are_alike = [is_address, is_number].iter().any(|is| is(signature) && is(id));
+    if are_alike && plain_id(signature) != plain_id(id) {
+        student.doubts.push(say!(
+            "it is signed “{signature}”, but the runs are those of “{id}”",
+            signature,
+            id
+        ));
+        student.is_unidentified |= student.listed_name.is_none();
     }
 }
 

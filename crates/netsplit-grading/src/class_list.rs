@@ -55,8 +55,10 @@ impl ClassList {
     /// `None` unless the file is a table of people with addresses or ids, and has no column of answers.
     pub fn of(paper: &Paper) -> Option<Self> {
         let people = &paper.students;
-        let with_id = people.iter().filter(|it| !it.known_as.id.is_empty()).count();
-        let is_list = paper.layout.as_ref()?.answers.is_empty() && with_id * 2 > people.len();
+        let layout = paper.layout.as_ref()?;
+        let has_id = |ids: &Ids| !ids.mail.is_empty() || !ids.id.is_empty() && layout.names_people();
+        let with_id = people.iter().filter(|it| has_id(&it.known_as)).count();
+        let is_list = layout.answers.is_empty() && with_id * 2 > people.len();
         is_list.then(|| Self { members: people.iter().map(Member::new).collect(), ..Self::default() })
     }
 
@@ -97,7 +99,8 @@ impl ClassList {
     /// The whole name must be there, in any order. An exact one wins over one with more words around it.
     fn with_name_in(&self, text: &str) -> BTreeSet<usize> {
         let words = words_of(text);
-        let exact = self.those(|member| !words.is_empty() && member.words == words);
+        let exact =
+            self.those(|member| !words.is_empty() && member.words == words || member.is_joined_in(&words));
         if exact.is_empty() {
             self.those(|member| member.words.len() > 1 && member.words.is_subset(&words))
         } else {
@@ -111,6 +114,14 @@ impl ClassList {
 }
 
 impl Member {
+    /// Whether these words are just the name without spaces, as Chinese names are written.
+    fn is_joined_in(&self, words: &BTreeSet<String>) -> bool {
+        let length: usize = self.words.iter().map(String::len).sum();
+        let is_joined =
+            |word: &String| word.len() == length && self.words.iter().all(|part| word.contains(part));
+        words.len() == 1 && words.iter().all(is_joined)
+    }
+
     fn new(row: &Submission) -> Self {
         let accounts = row.ids.iter().filter_map(|id| Some(id.split_once('@')?.0));
         Self {
@@ -123,7 +134,7 @@ impl Member {
 }
 
 /// People and spreadsheets drop leading zeros.
-fn plain_id(id: &str) -> String {
+pub(crate) fn plain_id(id: &str) -> String {
     id.trim_end_matches('.').trim_start_matches('0').to_lowercase()
 }
 

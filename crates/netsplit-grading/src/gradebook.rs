@@ -56,7 +56,7 @@ impl Gradebook {
             Self::Canvas => write(&[name, &ids.canvas, &ids.id, &ids.mail, "", &points], out),
             Self::Moodle(key) => {
                 let percent = 100.0 * total.points as f64 / assignment.most_points() as f64;
-                let user = key.value(ids).filter(|_| !total.is_unmatched);
+                let user = key.value(ids).filter(|_| !total.is_unidentified);
                 user.map_or(Ok(()), |user| write(&[user, name, &format!("{percent:.2}")], out))
             }
         }

@@ -27,8 +27,8 @@ pub struct Total {
     pub name: String,
     /// The student's ids.
     pub known_as: Ids,
-    /// Set if the student is not in the class list.
-    pub(crate) is_unmatched: bool,
+    /// Set if it is unclear who this is.
+    pub(crate) is_unidentified: bool,
     /// At most [`Assignment::most_points`].
     pub points: usize,
     /// The number of correct predictions; `None` if none were handed in.
@@ -80,7 +80,7 @@ impl Assignment {
         let (name, known_as, notes) =
             (student.shown_name().to_owned(), student.known_as.clone(), student.doubts.clone());
         let mut total =
-            Total { name, known_as, is_unmatched: student.is_unmatched, notes, ..Total::default() };
+            Total { name, known_as, is_unidentified: student.is_unidentified, notes, ..Total::default() };
         match self {
             Self::Lesson(key) => total.add_lesson(key, student).await,
             Self::Exercise(exercise, seed) => total.add_exercise(exercise, *seed, student).await,
@@ -103,6 +103,7 @@ impl Total {
                 say!("the sheet ticks a goal whose link is missing; ask for the sheet as a file").to_owned(),
             );
         }
+        self.notes.extend(note_on_seed(student).filter(|_| lesson.personal));
         let mut all = Vec::new();
         for link in &student.links {
             all.extend(marks::tried(&CheckRequest::default(), Some(lesson), student, link).await);
@@ -189,5 +190,16 @@ impl Total {
     fn add_run(&mut self, label: &str, counts: bool, link: &str) {
         let run = |fragment: String| GradedRun { label: label.to_owned(), counts, fragment };
         self.runs.extend(fragment_of(link).map(|it| run(it.to_string())));
+    }
+}
+
+/// In a personal lesson, says if the runs are not known to be the student's own.
+fn note_on_seed(student: &Submission) -> Option<String> {
+    match student.fragments().next()?.student.as_deref() {
+        None => Some(say!("no student id was entered, so this is the run that everybody has").to_owned()),
+        Some(id) if student.owner_of_seed(Some(id)) != Some(id) => {
+            Some(say!("the runs are those of “{id}”; if that is this student’s id, add the class list", id))
+        }
+        Some(_) => None,
     }
 }

@@ -21,7 +21,7 @@ pub enum UserKey {
 impl UserKey {
     /// The strictest kind that most students have.
     pub fn of(students: &[Submission]) -> Self {
-        let known = Vec::from_iter(students.iter().filter(|it| !it.is_unmatched).map(|it| &it.known_as));
+        let known = Vec::from_iter(students.iter().filter(|it| !it.is_unidentified).map(|it| &it.known_as));
         let count = |key: &Self| known.iter().filter_map(|ids| key.value(ids)).count();
         let keys = [Self::Mail, Self::Number, Self::Account];
         let usual = keys.into_iter().find(|key| count(key) * 2 > known.len());
@@ -49,17 +49,17 @@ impl UserKey {
 
     /// Names the students whose rows would stop an import, if there are any.
     pub fn warning(self, students: &[Submission]) -> Option<String> {
-        let unknown = students.iter().filter(|it| it.is_unmatched || self.value(&it.known_as).is_none());
+        let unknown = students.iter().filter(|it| it.is_unidentified || self.value(&it.known_as).is_none());
         let names = Vec::from_iter(unknown.map(|it| format!("“{}”", it.shown_name()))).join(", ");
         let reason = match self {
             _ if names.is_empty() => return None,
-            _ if students.iter().any(|it| it.is_unmatched) => {
-                say!("these match nobody in the class list: {names}", names)
+            _ if students.iter().any(|it| it.is_unidentified) => {
+                say!("it is unclear who these are: {names}", names)
             }
             Self::Mail => say!("these have no email address: {names}", names),
             Self::Number | Self::Account => say!("these have no id like the others: {names}", names),
         };
-        Some(say!("{reason}. They would stop an import, so the file for Moodle leaves them out", reason))
+        Some(say!("{reason}. They could stop an import, so the file for Moodle leaves them out", reason))
     }
 }
 

@@ -8,6 +8,7 @@ const WORK: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/saved_work/
 /// Saved by `65e1c6b` with full marks, without and with `&student=ada`, and signed “Di Ng”.
 const SHEET: &str = include_str!("../../../../tests/saved_work/65e1c6b/sheet-plain.md");
 const ADAS_SHEET: &str = include_str!("../../../../tests/saved_work/65e1c6b/sheet-ada.md");
+const NO_ID: &str = "no student id was entered, so this is the run that everybody has";
 const ANSWER: &str = "Any two majorities overlap, so there is only one leader per term.";
 
 /// As Moodle exports its gradebook.
@@ -38,7 +39,9 @@ fn rows(called: &Called) -> Vec<Vec<String>> {
 
 #[test]
 fn released_sheets_keep_their_marks() {
-    for (sheet, row) in [(SHEET, "Di Ng,Di Ng,,2,2,1,1,"), (ADAS_SHEET, "Di Ng,ada,,2,2,1,1,")] {
+    for (sheet, row) in
+        [(SHEET, &*format!("Di Ng,Di Ng,,2,2,1,1,\"{NO_ID}\"")), (ADAS_SHEET, "Di Ng,ada,,2,2,1,1,")]
+    {
         let called = grade(&[("released.md", sheet)], &["--totals"]);
         assert_eq!((called.code, Vec::from_iter(called.out.lines().skip(1))), (0, vec![row]));
     }
@@ -90,7 +93,7 @@ proptest! {
         let start = if is_wrapped { wrapped(SHEET) } else { SHEET.to_owned() };
         let text = steps.iter().fold(start, |text, step| HANDLING[*step](&text));
         let file = [("handled.md", &*if is_html { as_html(&text) } else { text })];
-        assert_eq!(rows(&grade(&file, &["--totals"])), [["Di Ng", "Di Ng", "", "2", "2", "1", "1", ""]]);
+        assert_eq!(rows(&grade(&file, &["--totals"])), [["Di Ng", "Di Ng", "", "2", "2", "1", "1", NO_ID]]);
         assert_eq!(
             rows(&grade(&file, &["--totals=answers"])),
             [["No leader", "Why does Raft need a majority, and not just two servers?", "Di Ng", "Di Ng", "", ANSWER]]
@@ -103,13 +106,20 @@ fn what_is_no_sheet_gets_a_reason_and_no_students() {
     let rtf = format!("{{\\rtf1\\ansi\n{}}}", SHEET.replace('\n', "\\par\n"));
     let mail =
         format!("From: Di\nContent-Transfer-Encoding: quoted-printable\n\n{}", SHEET.replace('=', "=3D"));
-    for (text, reason) in
-        [(&*rtf, "RTF"), (&mail, "encoded mail"), ("Dear teacher\nI forgot\n", "no students")]
-    {
+    for (text, reason) in [
+        (&*rtf, "RTF"),
+        (&mail, "encoded mail"),
+        ("Dear teacher\nI forgot\n", "no students"),
+        ("Item,Price\nmilk,2\nbread,3\n", "no students"),
+    ] {
         let rows = rows(&grade(&[("other.txt", text), ("sheet.md", SHEET)], &["--totals"]));
         assert!(rows.len() == 2 && rows[0][0] == "other.txt" && rows[0][7].contains(reason), "{rows:?}");
     }
-    assert_eq!(grade(&[("essay.txt", "Dear teacher\nI forgot\n")], &["--totals"]).code, 2);
+    let shopping = format!("--class-list={}", file_with("shopping.csv", "Item,Price\nmilk,2\nbread,3\n"));
+    assert_eq!(grade(&[("sheet.md", SHEET)], &["--totals", &shopping]).code, 2);
+    for alone in ["Dear teacher\nI forgot\n", "Dear teacher,\nI was ill, sorry\nBest wishes, Di\n"] {
+        assert_eq!(grade(&[("alone.txt", alone)], &["--totals"]).code, 2, "{alone}");
+    }
 }
 
 #[test]
@@ -139,6 +149,7 @@ fn a_signature_matches_one_student_or_nobody() {
         ("Siobhan OConnor", "a.md", Some("soc")),
         ("Wei Wang 4106", "a.md", Some("wei2")),
         ("me", "Ada Yonath_17_assignsubmission_file_a.md", Some("yonath")),
+        ("NgDi", "a.md", Some("di.ng")),
         ("Wei Wang", "a.md", None),
         ("Ada", "a.md", None),
         ("Bob, group 2", "a.md", None),
@@ -148,7 +159,7 @@ fn a_signature_matches_one_student_or_nobody() {
         let called = grade(&[(file, &signed(signature))], &["--totals=moodle", &list]);
         let found = rows(&called).pop().map(|row| row[0].replace("@example.org", ""));
         assert_eq!(found.as_deref(), address, "{signature}");
-        assert_eq!(called.err.contains("match nobody"), address.is_none(), "{called:?}");
+        assert_eq!(called.err.contains("unclear who"), address.is_none(), "{called:?}");
     }
 }
 
@@ -184,4 +195,44 @@ fn without_a_list_the_rows_that_would_stop_an_import_are_named() {
         ["ada@example.org", "bob@example.org"]
     );
     assert!(called.err.contains("these have no email address: “Di Ng”."), "{called:?}");
+}
+
+#[test]
+fn a_damaged_sheet_keeps_its_name_and_marks_and_says_what_is_lost() {
+    let viewed = ["## ", "# ", "`", "**", "- [x] ", "- ", "> ", "<", ">"]
+        .iter()
+        .fold(SHEET.to_owned(), |text, mark| text.replace(mark, ""));
+    let cut = SHEET.split("overlap").next().expect("it has a start");
+    for (text, note) in [(&*viewed, "has lost its layout"), (cut, "the end of the sheet is missing")] {
+        let row = rows(&grade(&[("damaged.txt", text)], &["--totals"])).remove(0);
+        assert!(row[..7] == ["Di Ng", "Di Ng", "", "2", "2", "1", "1"] && row[7].contains(note), "{row:?}");
+    }
+}
+
+#[test]
+fn a_sheet_in_a_quiz_counts_with_any_id_of_its_student_or_none() {
+    let row = |name, mail, sheet: &str| format!("{name},{mail},\"{sheet}\"\n");
+    let quiz = [
+        "Name,Email address,Response 1\n",
+        &row("Ada Lovelace", "private@example.com", ADAS_SHEET),
+        &row("Di Ng", "di.ng@example.org", SHEET),
+        &row("Ada Yonath", "yonath@example.org", ADAS_SHEET),
+    ]
+    .concat();
+    let list =
+        format!("--class-list={}", file_with("quiz-class.csv", &CLASS.replace("Ada,Yonath", "Ida,Yonath")));
+    let rows = rows(&grade(&[("quiz.csv", &quiz)], &["--totals", &list]));
+    assert_eq!(
+        Vec::from_iter(rows.iter().map(|row| (&*row[0], &*row[3]))),
+        [("Ada Lovelace", "2"), ("Ida Yonath", "0"), ("Di Ng", "2")]
+    );
+    assert!(rows[1][7].contains("the runs are those of “ada”"), "{rows:?}");
+}
+
+#[test]
+fn a_sheet_that_names_two_students_is_not_imported_for_either() {
+    let sheet = signed("bob@example.org").replace("&lesson=", "&student=eve@example.org&lesson=");
+    let called = grade(&[("two.md", &sheet), ("one.md", &signed("di@example.org"))], &["--totals=moodle"]);
+    assert_eq!(Vec::from_iter(rows(&called).iter().map(|row| &*row[0])), ["di@example.org"]);
+    assert!(called.err.contains("unclear who these are: “bob@example.org”"), "{called:?}");
 }

@@ -96,6 +96,8 @@ impl Columns {
         found.ticked_goals = answers.clone().map(sheet::ticked_goals).sum();
         found.predictions = answers.clone().flat_map(sheet::predictions).collect();
         found.answers = answers.clone().flat_map(written::read).collect();
+        let pasted = answers.clone().filter(|cell| sheet::ticked_goals(cell) > 0);
+        found.doubts.extend(pasted.filter_map(sheet::damage));
         if found.links.is_empty() {
             found.words = answers.map(plain).collect::<Vec<_>>().join(" ").trim().to_owned();
         }

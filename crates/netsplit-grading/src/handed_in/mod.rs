@@ -89,8 +89,10 @@ pub fn read(text: &str, corrections: &Corrections) -> Paper {
     let table = table::read(text).and_then(|table| columns::read(table, corrections));
     let rows = table.unwrap_or_else(|| list::read(text));
     let layout = rows.layout.clone();
-    // Any prose can be read as a list of names.
-    if layout.is_none() && !rows.submissions.iter().any(Submission::has_answers) {
+    // Any prose can be read as a list of names, and prose with commas as a table.
+    if !layout.as_ref().is_some_and(Layout::names_people)
+        && !rows.submissions.iter().any(|it| it.has_answers() || !it.known_as.id.is_empty())
+    {
         return Paper::default();
     }
     let (students, mut notes) = identity::students(rows, corrections.student);
@@ -130,6 +132,11 @@ impl Paper {
 }
 
 impl Layout {
+    /// Whether a header says that its column has names or ids. Otherwise, that is guessed from the cells.
+    pub(crate) fn names_people(&self) -> bool {
+        self.headers.iter().any(|header| headers::role(header).0.identifies())
+    }
+
     /// The headers of these columns, shortened and in quotation marks.
     pub fn named(&self, columns: &[usize]) -> String {
         let headers = columns.iter().filter_map(|column| self.headers.get(*column));

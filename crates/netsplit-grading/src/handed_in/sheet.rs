@@ -4,8 +4,12 @@ use std::collections::BTreeSet;
 
 use netsplit_scenarios::input::links_in_text::{TextSegment, parts};
 use netsplit_scenarios::link::fragment::{Fragment, parse_fragment};
+use netsplit_words::say;
 
 use super::{Submission, written};
+
+/// The length of the digest with which a sheet ends.
+pub(super) const DIGEST_DIGITS: usize = 16;
 
 /// What an answer sheet says about itself.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -54,10 +58,26 @@ pub(super) fn read(text: &str) -> Submission {
         answers: written::read(text),
         ticked_goals: ticked_goals(text),
         sheet: Some(sheet),
+        doubts: Vec::from_iter(damage(text)),
         ..Submission::default()
     };
     links.into_iter().filter(|(_, it)| it.goal.is_some()).for_each(|(link, _)| found.add_link(link));
     found
+}
+
+/// Says why written answers may be missing.
+pub(super) fn damage(text: &str) -> Option<String> {
+    let is_digest = |word: &str| word.len() == DIGEST_DIGITS && word.bytes().all(|it| it.is_ascii_hexdigit());
+    if !text.lines().any(|line| line.trim_start().starts_with("## ")) {
+        Some(
+            say!("the sheet has lost its layout, so written answers cannot be read; ask for it as a file")
+                .to_owned(),
+        )
+    } else if !text.split(|it: char| it.is_whitespace() || it == '#').any(is_digest) {
+        Some(say!("the end of the sheet is missing; ask for it as a file").to_owned())
+    } else {
+        None
+    }
 }
 
 /// A sheet that was pasted twice ticks each goal twice.

@@ -8,7 +8,6 @@ use super::{Submission, sheet, table};
 
 /// A sheet that was forwarded more often than this is not looked for.
 const DEEPEST_QUOTE: usize = 5;
-const DIGEST_DIGITS: usize = 16;
 
 /// The sheets in a text, each student's once; `None` if it has none, or has them in the cells of a table.
 pub(super) fn find(text: &str) -> Option<Vec<Submission>> {
@@ -21,8 +20,10 @@ pub(super) fn find(text: &str) -> Option<Vec<Submission>> {
         texts = Some(vec![text.clone()]);
     }
     let mut sheets = Vec::<Submission>::new();
-    for found in
-        texts.filter(|_| is_untouched || !has_sheets_in_cells(&text))?.iter().map(|it| sheet::read(it))
+    for found in texts
+        .filter(|_| is_untouched || !has_sheets_in_cells(&text))?
+        .iter()
+        .map(|it| sheet::read(&with_backticks(it)))
     {
         let is_same = |known: &&mut Submission| {
             **known == found || !found.name.is_empty() && known.sheet == found.sheet
@@ -90,9 +91,22 @@ fn is_from_a_sheet(above: &str, line: &str) -> bool {
 fn is_digest(line: &str) -> bool {
     line.split_once(": ").is_some_and(|(label, digest)| {
         label.chars().all(char::is_alphabetic)
-            && digest.len() == DIGEST_DIGITS
+            && digest.len() == sheet::DIGEST_DIGITS
             && digest.bytes().all(|digit| digit.is_ascii_hexdigit())
     })
+}
+
+/// Text that was copied from a Markdown viewer has none around the name and the predictions.
+fn with_backticks(sheet: &str) -> String {
+    if sheet.contains('`') {
+        return sheet.to_owned();
+    }
+    let restored = |line: &str| {
+        let line = if line.starts_with("name = ") { ["`", line].concat() } else { line.to_owned() };
+        let line = line.replace(") predict ", ") `predict ").replace(" wording=", "` `wording=");
+        if line.contains('`') { [line.trim_end(), "`\n"].concat() } else { line + "\n" }
+    };
+    sheet.lines().map(restored).collect()
 }
 
 fn has_sheets_in_cells(text: &str) -> bool {
@@ -100,15 +114,22 @@ fn has_sheets_in_cells(text: &str) -> bool {
     table::read(text).is_some_and(|rows| rows.iter().flatten().any(has_sheet))
 }
 
-/// The lines that a browser shows.
+/// The lines that a browser shows, with the Markdown that a viewer has turned into tags.
 fn without_markup(html: &str) -> String {
     let html = if html.contains("<pre") { html.to_owned() } else { html.replace('\n', " ") };
-    let mut text = String::new();
+    let (mut text, mut is_quoted) = (String::new(), false);
     for (tag, words) in html.split('<').skip(1).map(|part| part.split_once('>').unwrap_or((part, ""))) {
-        let name = tag.trim_matches('/').split([' ', '/']).next().unwrap_or_default();
-        let ends_line =
-            ["p", "br", "div", "pre", "li", "body"].iter().any(|it| name.eq_ignore_ascii_case(it));
-        text.extend([if ends_line { "\n" } else { "" }, words]);
+        let name = tag.trim_end_matches('/').split(' ').next().unwrap_or_default().to_ascii_lowercase();
+        is_quoted = name == "blockquote" || is_quoted && name != "/blockquote";
+        let markdown = match name.as_str() {
+            "p" | "br" if is_quoted => "\n> ",
+            "h1" => "\n# ",
+            "h2" => "\n## ",
+            "strong" | "/strong" => "**",
+            "p" | "br" | "div" | "pre" | "li" | "body" | "/h1" | "/h2" | "/blockquote" => "\n",
+            _ => "",
+        };
+        text.extend([markdown, words]);
     }
     let entities =
         [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&#39;", "'"), ("&nbsp;", " "), ("&amp;", "&")];

@@ -24,8 +24,8 @@ pub struct Submission {
     pub sheet: Option<Sheet>,
     /// The name in the class list. The one above stays, since a personal seed may come from it.
     pub(crate) listed_name: Option<String>,
-    /// Set if there is a class list, and this is nobody in it.
-    pub(crate) is_unmatched: bool,
+    /// Set if it is unclear whose this is, so that an import could give it to the wrong student.
+    pub(crate) is_unidentified: bool,
     /// The students that the links of further sheets name, if those were merged into this one.
     pub(super) further_students: Vec<Option<String>>,
     /// How many goals the sheet says were met.
@@ -107,6 +107,10 @@ impl Submission {
         }
         if let Some(sheet) = &self.sheet {
             return sheet.student.as_deref();
+        }
+        // A sheet without an id counts in a table as it does in a file of its own.
+        if said.is_none() && self.ticked_goals > 0 {
+            return None;
         }
         let is_theirs = |id: &String| {
             let user = id.split('@').next().unwrap_or_default();

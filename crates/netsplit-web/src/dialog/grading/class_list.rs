@@ -26,7 +26,12 @@ pub(super) fn draw(class: &Class, send: &Callback<Command>) -> Option<Html> {
                 <b translate="no">{ file }</b>{ " " }
                 { say!("A class list of {count, plural, one {# student} other {# students}}.", count) }{ " " }{ state }
             </p>
-            { for class.roll.unmatched.iter().map(|work| assignment(work, members, &class.roll.missing, send)) }
+            if !class.roll.unmatched.is_empty() {
+                <details class="grading-file" open=true>
+                    <summary>{ say!("Whose work is this?") }</summary>
+                    { for class.roll.unmatched.iter().map(|work| assignment(work, members, &class.roll.missing, send)) }
+                </details>
+            }
         </div>
     })
 }
@@ -42,6 +47,10 @@ fn assignment(work: &Unmatched, class: &ClassList, missing: &[usize], send: &Cal
     let chosen = send.reform(move |entry: usize| {
         Command::Assign(origin, entry.checked_sub(1).and_then(|entry| members.get(entry).copied()))
     });
-    let label = say!("“{name}” in {file} is", name = &work.name, file = &work.file);
+    let label = if work.file.starts_with(&work.name) {
+        work.file.clone()
+    } else {
+        say!("“{name}” in {file}", name = &work.name, file = &work.file)
+    };
     html! { <div class="grading-tools">{ list(&label, &names, shown, chosen) }</div> }
 }

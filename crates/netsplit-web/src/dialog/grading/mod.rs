@@ -128,7 +128,7 @@ impl Component for Grading {
             <>
                 <div class="grading-tools">
                     { choice_of_copy(&class, &send) }
-                    if !questions.is_empty() { { choice_of_view(self.shows_answers, &send) } }
+                    if !questions.is_empty() { <div class="grading-tools grading-view">{ choice_of_view(self.shows_answers, &send) }</div> }
                     { chooser(&ctx.props().app) }
                     if !class.is_empty() { { button(ButtonStyle::Framed, say!("Remove the files"), send.reform(|_| Command::Clear)) } }
                 </div>

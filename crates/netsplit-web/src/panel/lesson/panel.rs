@@ -1,7 +1,7 @@
 //! The lesson panel beside the stage: the current position, the text of the step, and navigation.
 
 use netsplit_scenarios::lesson::all;
-use netsplit_scenarios::lesson::content::LessonPlace;
+use netsplit_scenarios::lesson::content::{Block, LessonPlace};
 use netsplit_words::{say, told};
 use web_sys::HtmlElement;
 use yew::prelude::{
@@ -143,9 +143,14 @@ fn sheet_button(app: &AppHandle) -> Html {
 
 fn ending(app: &AppHandle, learning: &Learning) -> Html {
     let (points, most) = learning.points();
+    let has_questions = learning.lesson().blocks().any(|(_, block)| matches!(block, Block::Question(_)));
+    let ends_attempt = app.read(|model| model.options().scorm && model.warning_about_work().is_none());
     html! {
         <p class="lesson-next">
             <span>{ say!("That was the last step.") }{ " " }{ say!("Points: {points} of {most}.", points, most) }</span>
+            if ends_attempt && has_questions && points == most {
+                <span>{ say!("Finish your written answers before you leave or reload: the attempt ends then.") }</span>
+            }
             { sheet_button(app) }
             if !app.read(|model| model.options().scorm) { { next_lesson(app, &learning.lesson().name) } }
         </p>

@@ -37,7 +37,7 @@ fn StudentId(props: &Props) -> Html {
         <form class="lesson-student" {onsubmit}>
             <label for="student-id">
                 { say!("Each student gets their own run. Enter your id or email address, as your teacher has it.") }
-                if props.has_work { { " " }{ say!("What you did without an id is not taken along.") } }
+                if props.has_work { { " " }<b>{ say!("You then start again, without your goals and answers so far.") }</b> }
             </label>
             <input id="student-id" ref={field} class="field" maxlength="64" required=true pattern={r".*\S.*"}
                    autocapitalize="off" spellcheck="false" />
