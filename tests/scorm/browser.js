@@ -192,9 +192,17 @@ class Tab {
    */
   async do(change) {
     await this.#browser.show(this);
+    this.change(change);
+    await this.#browser.settle();
+  }
+
+  /**
+   * The same, before the tab has heard of anything else.
+   * @param {Work} change
+   */
+  change(change) {
     Object.assign(this.work, change);
     this.#report();
-    await this.#browser.settle();
   }
 
   /** @param {string} type */

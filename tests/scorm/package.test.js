@@ -123,6 +123,15 @@ for (const fault of /** @type {const} */ (['offline', 'expired', 'fails'])) {
   });
 }
 
+test('a tab that has missed the work of another does not overwrite it', async () => {
+  const { browser, result } = setUp();
+  const [first, second] = [await browser.open('ada'), await browser.open('ada')];
+  await second.do({ why: 'Second.' }).then(() => browser.close(second));
+  first.change({ how: 'First.' });
+  await browser.settle().then(() => browser.wait(2000));
+  assert.deepEqual(result().work, { why: 'Second.', how: 'First.' });
+});
+
 test('a tab sends what another tab has left behind', async () => {
   const { browser, result } = setUp();
   const [first, second] = [await browser.open('ada'), await browser.open('ada')];
