@@ -174,6 +174,7 @@ class Tab {
     class BroadcastChannel {
       onmessage = undefined;
       constructor() {
+        if (!browser.indexedDB) throw new Error('The operation is insecure.');
         tab.channels.push(this);
       }
       postMessage() {

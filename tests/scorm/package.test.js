@@ -173,6 +173,13 @@ test('the attempt ends with every point and the last step, and has the time in v
   assert.deepEqual([result().status, platform.latest('ada')['cmi.core.session_time']], ['completed', '01:02:05']);
 });
 
+test('a visit that ends before the database has opened does not end the attempt', () => {
+  const { platform, browser, result } = setUp();
+  void browser.start(platform.launch('ada'), 0);
+  void browser.close(browser.tabs[0]);
+  assert.deepEqual([result().status, platform.latest('ada')['cmi.core.exit']], ['incomplete', 'suspend']);
+});
+
 test('a preview and a review write nothing, and say so at once', async () => {
   const { platform, browser } = setUp();
   for (const [how, warning] of /** @type {const} */ ([['preview', 'preview'], ['enter', 'review']])) {

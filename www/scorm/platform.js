@@ -42,6 +42,12 @@ class Platform {
     return place.parent === place ? undefined : Platform.#find(place.parent);
   }
 
+  /** Without a status, a platform counts the package as completed. Without "suspend", it forgets the work. */
+  markUnfinished() {
+    if (!this.stored.isComplete) this.#set('cmi.core.lesson_status', 'incomplete');
+    this.#set('cmi.core.exit', 'suspend');
+  }
+
   /**
    * Returns whether the platform says that it has stored the values. It may say so although they never arrive.
    * @param {Stored} values
@@ -103,12 +109,9 @@ class Platform {
     const results = [
       !work || this.#set('cmi.suspend_data', work + padding),
       score === undefined || this.#set('cmi.core.score.raw', String(score)),
-      // Without a status, a platform counts the package as completed.
       this.stored.isComplete || this.#set('cmi.core.lesson_status', isComplete ? 'completed' : 'incomplete'),
     ];
     this.#set('cmi.core.lesson_location', location + padding);
-    // Without this, a platform forgets the work.
-    this.#set('cmi.core.exit', 'suspend');
     // A platform need not have any of the following.
     if (score !== undefined) {
       this.#set('cmi.core.score.min', '0');

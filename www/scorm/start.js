@@ -11,7 +11,7 @@ const frame = /** @type {HTMLIFrameElement} */ (document.querySelector('iframe')
 const task = frame.dataset.task ?? '';
 const platform = new Platform();
 const attempt = new Attempt(platform, task);
-const otherTabs = new BroadcastChannel('netsplit-scorm');
+const otherTabs = openChannel();
 /** Moodle would store the work of a preview or a review over the real one. */
 const mayWrite = platform.isOpen && !['browse', 'review'].includes(platform.mode);
 
@@ -41,7 +41,8 @@ addEventListener('message', async ({ source, data }) => {
 // A page that the Back button restores has finished its session.
 addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
 if (mayWrite) {
-  otherTabs.onmessage = refresh;
+  platform.markUnfinished();
+  if (otherTabs) otherTabs.onmessage = refresh;
   for (const change of ['online', 'offline']) addEventListener(change, () => opened.then(send));
   document.addEventListener('visibilitychange', async () => {
     timeSpent();
@@ -50,6 +51,15 @@ if (mayWrite) {
     if (sending.isDue) await send();
   });
   addEventListener('pagehide', leave);
+}
+
+function openChannel() {
+  try {
+    return new BroadcastChannel('netsplit-scorm');
+  } catch {
+    // A browser that denies storage may deny this too, and then the tabs have no copy to share.
+    return undefined;
+  }
 }
 
 async function openAttempt() {
@@ -88,7 +98,7 @@ async function take(report) {
   share();
   tell(problem);
   if (!hasChanged) return;
-  otherTabs.postMessage(null);
+  otherTabs?.postMessage(null);
   sending.isDue = true;
   // After another tab, values have to be repeated, and there is no time for that while this one closes.
   const isUrgent = copy.score !== before.score || isComplete(copy) !== before.isComplete || copy.sender !== TAB;
@@ -182,5 +192,5 @@ function leave() {
   // Another tab would not learn of this commit, so it is made only for work that this one has to send.
   if (unrecorded || sending.isDue || sending.isBusy) platform.commit(attempt.valuesOf(copy));
   platform.finish();
-  otherTabs.close();
+  otherTabs?.close();
 }
