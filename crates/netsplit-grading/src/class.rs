@@ -82,6 +82,7 @@ fn matched(files: &[(&str, &Paper)], list: &ClassList) -> Roll {
             // A personal seed may come from any id that the list has for the student.
             let seeds = student.fragments().filter_map(|fragment| fragment.student);
             let own_seeds = Vec::from_iter(seeds.filter(|id| list.called(id).contains(&owner)));
+            student.has_unlisted_seed = student.sheet.is_some() && own_seeds.is_empty();
             student.ids.extend(own_seeds);
             (student.listed_name, student.known_as) = (Some(member.name.clone()), member.known_as.clone());
             if let Some((known, other)) = owned.get_mut(&owner) {

@@ -53,6 +53,8 @@ impl Gradebook {
                 &[name, &ids.id, &ids.mail, &points, &most, &right, &predictions, &total.notes.join(". ")],
                 out,
             ),
+            // Canvas asks whose a row without ids is.
+            Self::Canvas if total.is_unidentified => write(&[name, "", "", "", "", &points], out),
             Self::Canvas => write(&[name, &ids.canvas, &ids.id, &ids.mail, "", &points], out),
             Self::Moodle(key) => {
                 let percent = 100.0 * total.points as f64 / assignment.most_points() as f64;

@@ -197,8 +197,8 @@ impl Total {
 fn note_on_seed(student: &Submission) -> Option<String> {
     match student.fragments().next()?.student.as_deref() {
         None => Some(say!("no student id was entered, so this is the run that everybody has").to_owned()),
-        Some(id) if student.owner_of_seed(Some(id)) != Some(id) => {
-            Some(say!("the runs are those of “{id}”; if that is this student’s id, add the class list", id))
+        Some(id) if student.has_unlisted_seed || student.owner_of_seed(Some(id)) != Some(id) => {
+            Some(say!("the runs are those of “{id}”, which is not known as this student’s id", id))
         }
         Some(_) => None,
     }

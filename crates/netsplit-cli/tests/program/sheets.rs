@@ -206,6 +206,9 @@ fn a_damaged_sheet_keeps_its_name_and_marks_and_says_what_is_lost() {
     for (text, note) in [(&*viewed, "has lost its layout"), (cut, "the end of the sheet is missing")] {
         let row = rows(&grade(&[("damaged.txt", text)], &["--totals"])).remove(0);
         assert!(row[..7] == ["Di Ng", "Di Ng", "", "2", "2", "1", "1"] && row[7].contains(note), "{row:?}");
+        let quiz = format!("Name,Response 1\nDi Ng,\"{text}\"\n");
+        let row = rows(&grade(&[("damaged.csv", &quiz)], &["--totals"])).remove(0);
+        assert!(row[3..7] == ["2", "2", "1", "1"] && row[7].contains(note), "{row:?}");
     }
 }
 
@@ -235,4 +238,18 @@ fn a_sheet_that_names_two_students_is_not_imported_for_either() {
     let called = grade(&[("two.md", &sheet), ("one.md", &signed("di@example.org"))], &["--totals=moodle"]);
     assert_eq!(Vec::from_iter(rows(&called).iter().map(|row| &*row[0])), ["di@example.org"]);
     assert!(called.err.contains("unclear who these are: “bob@example.org”"), "{called:?}");
+    assert_eq!(
+        rows(&grade(&[("two.md", &sheet)], &["--totals=canvas"]))[1][..4],
+        ["bob@example.org", "", "", ""]
+    );
+}
+
+#[test]
+fn an_answer_in_a_quiz_keeps_its_quotation_and_an_unlisted_id_is_noted() {
+    let quiz = format!("Name,Response 1\nDi Ng,\"{}\"\n", SHEET.replace(ANSWER, "Yes, \"\"really\"\""));
+    assert_eq!(rows(&grade(&[("quoting.csv", &quiz)], &["--totals=answers"]))[0][5], "Yes, \"really\"");
+    let list =
+        format!("--class-list={}", file_with("only-di.csv", "Name,Email address\nDi Ng,di@example.org\n"));
+    let rows = rows(&grade(&[("unlisted.md", ADAS_SHEET)], &["--totals", &list]));
+    assert!(rows[0][7].starts_with("the runs are those of “ada”"), "{rows:?}");
 }

@@ -10,7 +10,8 @@ use super::identity::Identity;
 use super::not_students::is_placeholder;
 use super::table::Row;
 use super::{
-    Corrections, Ids, Layout, Rows, Submission, answer_columns, header_row, sheet, shortened, written,
+    Corrections, Ids, Layout, Rows, Submission, answer_columns, header_row, sheet, sheets_in_text, shortened,
+    written,
 };
 
 /// Synthetic rows that learning platforms add.
@@ -94,10 +95,15 @@ impl Columns {
         written.for_each(|(_, link)| found.add_link(link.clone()));
         let answers = self.layout.answers.iter().map(|column| row.cell(*column));
         found.ticked_goals = answers.clone().map(sheet::ticked_goals).sum();
-        found.predictions = answers.clone().flat_map(sheet::predictions).collect();
-        found.answers = answers.clone().flat_map(written::read).collect();
-        let pasted = answers.clone().filter(|cell| sheet::ticked_goals(cell) > 0);
-        found.doubts.extend(pasted.filter_map(sheet::damage));
+        for cell in answers.clone() {
+            let is_sheet =
+                sheet::ticked_goals(cell) > 0 || sheet::has_digest(cell) && cell.contains("lesson=");
+            let text = if is_sheet { sheets_in_text::as_markdown(cell) } else { cell.to_owned() };
+            found.predictions.extend(sheet::predictions(&text));
+            found.answers.extend(written::read(&text));
+            found.doubts.extend(sheet::damage(&text).filter(|_| is_sheet));
+            found.has_pasted_sheet |= is_sheet;
+        }
         if found.links.is_empty() {
             found.words = answers.map(plain).collect::<Vec<_>>().join(" ").trim().to_owned();
         }

@@ -65,15 +65,19 @@ pub(super) fn read(text: &str) -> Submission {
     found
 }
 
+pub(super) fn has_digest(text: &str) -> bool {
+    let is_digest = |word: &str| word.len() == DIGEST_DIGITS && word.bytes().all(|it| it.is_ascii_hexdigit());
+    text.split(|it: char| it.is_whitespace() || "#<".contains(it)).any(is_digest)
+}
+
 /// Says why written answers may be missing.
 pub(super) fn damage(text: &str) -> Option<String> {
-    let is_digest = |word: &str| word.len() == DIGEST_DIGITS && word.bytes().all(|it| it.is_ascii_hexdigit());
     if !text.lines().any(|line| line.trim_start().starts_with("## ")) {
         Some(
             say!("the sheet has lost its layout, so written answers cannot be read; ask for it as a file")
                 .to_owned(),
         )
-    } else if !text.split(|it: char| it.is_whitespace() || it == '#').any(is_digest) {
+    } else if !has_digest(text) {
         Some(say!("the end of the sheet is missing; ask for it as a file").to_owned())
     } else {
         None

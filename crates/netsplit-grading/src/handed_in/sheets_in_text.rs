@@ -11,8 +11,7 @@ const DEEPEST_QUOTE: usize = 5;
 
 /// The sheets in a text, each student's once; `None` if it has none, or has them in the cells of a table.
 pub(super) fn find(text: &str) -> Option<Vec<Submission>> {
-    let is_html = text.trim_start().starts_with('<') && text.contains("</");
-    let text = if is_html { without_markup(text) } else { text.to_owned() };
+    let text = without_markup(text);
     let is_untouched = text.trim_start().starts_with("# ");
     let mut texts = (0..=DEEPEST_QUOTE).map(|depth| split(&text, depth)).find(|it| !it.is_empty());
     // A text box may have joined all lines.
@@ -34,6 +33,11 @@ pub(super) fn find(text: &str) -> Option<Vec<Submission>> {
         }
     }
     Some(sheets)
+}
+
+/// Undoes as much as possible of what a viewer has done to one sheet.
+pub(super) fn as_markdown(sheet: &str) -> String {
+    with_backticks(&without_markup(sheet))
 }
 
 /// Says what to do about a file that is text, but in an encoding that breaks the links of a sheet.
@@ -116,6 +120,9 @@ fn has_sheets_in_cells(text: &str) -> bool {
 
 /// The lines that a browser shows, with the Markdown that a viewer has turned into tags.
 fn without_markup(html: &str) -> String {
+    if !html.trim_start().starts_with('<') || !html.contains("</") {
+        return html.to_owned();
+    }
     let html = if html.contains("<pre") { html.to_owned() } else { html.replace('\n', " ") };
     let (mut text, mut is_quoted) = (String::new(), false);
     for (tag, words) in html.split('<').skip(1).map(|part| part.split_once('>').unwrap_or((part, ""))) {

@@ -26,6 +26,10 @@ pub struct Submission {
     pub(crate) listed_name: Option<String>,
     /// Set if it is unclear whose this is, so that an import could give it to the wrong student.
     pub(crate) is_unidentified: bool,
+    /// Set if the class list does not have the id in a sheet's links for this student.
+    pub(crate) has_unlisted_seed: bool,
+    /// Set if a cell of this row has an answer sheet.
+    pub(super) has_pasted_sheet: bool,
     /// The students that the links of further sheets name, if those were merged into this one.
     pub(super) further_students: Vec<Option<String>>,
     /// How many goals the sheet says were met.
@@ -109,7 +113,7 @@ impl Submission {
             return sheet.student.as_deref();
         }
         // A sheet without an id counts in a table as it does in a file of its own.
-        if said.is_none() && self.ticked_goals > 0 {
+        if said.is_none() && self.has_pasted_sheet {
             return None;
         }
         let is_theirs = |id: &String| {

@@ -59,8 +59,10 @@ fn usual_width(rows: &[Vec<String>]) -> (usize, usize) {
 
 fn rows(text: &str, between: u8) -> Vec<Vec<String>> {
     // Handwritten files often have a space before a quote, which CSV does not allow.
+    // A doubled quote is inside a cell, where the space belongs to the answer.
     let letter = char::from(between);
-    let text = text.replace(&format!("{letter} \""), &format!("{letter}\""));
+    let [spaced, tight, doubled] = [" \"", "\"", " \"\""].map(|quote| format!("{letter}{quote}"));
+    let text = Vec::from_iter(text.split(&doubled).map(|part| part.replace(&spaced, &tight))).join(&doubled);
     let quoted = records(&text, between, true);
     // An unclosed quote swallows all following rows into one cell.
     let is_open = text.matches('"').count() % 2 == 1;
