@@ -9,7 +9,7 @@ use crate::harness::{Host, address, tell};
 async fn a_frame_whose_host_keeps_nothing_says_so_before_any_work() {
     tell("unkept-frame", async |story| {
         let frame = format!("<iframe src='{}?embed=1{}' width=900 height=560></iframe>", address(), link());
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.visit(&Host::new().with_page("/", frame).open("localhost")).await;
         page.enter("document.querySelector('iframe')").await;
         until_warned(&page, "forgets your work").await;
