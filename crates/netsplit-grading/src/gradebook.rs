@@ -53,7 +53,7 @@ impl Gradebook {
                 &[name, &ids.id, &ids.mail, &points, &most, &right, &predictions, &total.notes.join(". ")],
                 out,
             ),
-            // Canvas asks whose a row without ids is.
+            // An id could give these points to the wrong student.
             Self::Canvas if total.is_unidentified => write(&[name, "", "", "", "", &points], out),
             Self::Canvas => write(&[name, &ids.canvas, &ids.id, &ids.mail, "", &points], out),
             Self::Moodle(key) => {

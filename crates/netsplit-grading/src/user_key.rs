@@ -9,6 +9,7 @@ const DIGITS_OF_A_NUMBER: usize = 4;
 
 /// What the students of a class are known by.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum UserKey {
     /// An email address.
     Mail,
