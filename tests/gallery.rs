@@ -58,7 +58,7 @@ fn check_expectations(path: &str, record: &RunRecord, run: &mut dyn Run) {
 /// The run is short, and each of its interventions has an effect.
 fn check_length_and_faults(path: &str, record: &RunRecord, run: &mut dyn Run) {
     // Queues and percentiles need thousands of requests.
-    let most = if run.graph().is_some() { 300_000 } else { 20_000 };
+    let most = if run.map().is_some() { 300_000 } else { 20_000 };
     assert!(run.step().0 <= most, "{path} has more than {most} events");
     let refused =
         run.past().filter(|event| matches!(event.kind, EventKind::Intervene { refused: Some(_), .. }));

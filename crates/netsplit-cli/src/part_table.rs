@@ -9,8 +9,8 @@ use crate::columns;
 
 /// Writes a row for each group of servers, and nothing for a run without a graph.
 pub(crate) fn write(run: &dyn Run, out: &mut dyn Write) -> io::Result<()> {
-    let Some(graph) = run.graph() else { return Ok(()) };
-    let activity = run.activity();
+    let Some(map) = run.map() else { return Ok(()) };
+    let (graph, activity) = (map.graph(), map.activity());
     let head = ["part", "kind", "instances", "requests/s", "errors/s", "utilization", "queue"];
     let mut rows = vec![head.map(str::to_owned).to_vec()];
     let servers = graph.groups.iter().filter(|group| !group.members.iter().any(|id| id.is_client()));

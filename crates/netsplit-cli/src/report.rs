@@ -78,7 +78,7 @@ impl Report<'_> {
             "caveats": Vec::from_iter(summary.caveats.iter().flat_map(|it| &it.findings).map(summary::finding)),
             "expectations": Vec::from_iter(self.checked.iter().map(Checked::json)),
         });
-        if let Some(jobs) = JobCounts::total(&run.usage()) {
+        if let Some(jobs) = run.map().and_then(|map| JobCounts::total(&map.usage())) {
             report["jobs"] = json!(jobs);
         }
         writeln!(out, "{report}")

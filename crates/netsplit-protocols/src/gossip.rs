@@ -227,6 +227,10 @@ impl Describe for Gossip {
         &ABOUT
     }
 
+    fn facts(_config: &Config, _about: &About) -> Facts {
+        Facts::default().with_requests([kind::CLIENT_REQUEST])
+    }
+
     fn papers() -> &'static [Paper] {
         crate::papers::GOSSIP
     }
@@ -243,6 +247,10 @@ impl Describe for Gossip {
         NodeView { role: Self::role(config, up), panels: vec![disk.live.panel()], ..NodeView::default() }
     }
 
+    fn server_facts(_: &Config, _: NodeId, _: Option<&Peer>, _: &Self::Disk, _: &NodeView) -> ServerFacts {
+        ServerFacts::default()
+    }
+
     fn role(_config: &Config, server: Option<&Peer>) -> u16 {
         match server {
             Some(server) if !server.news.is_empty() => role::INFECTIVE,
@@ -256,7 +264,11 @@ impl Describe for Gossip {
     }
 
     fn side(_config: &Config, topology: Topology, members: &BTreeSet<NodeId>) -> SideView {
-        each_answers(topology, members)
+        each_answers(topology, members).into()
+    }
+
+    fn side_facts(world: &World<Self>, members: &BTreeSet<NodeId>) -> SideFacts {
+        each_answers(world.topology(), members)
     }
 
     fn message(message: &Message) -> MessageView {

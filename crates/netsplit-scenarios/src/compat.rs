@@ -1,5 +1,8 @@
 //! The released paths of modules that are in a folder. Code in this workspace uses the full path.
 
+use crate::document::Scenario;
+use crate::gallery::{GalleryItem, gallery};
+
 pub use crate::document::{error, expectation, limits, run_record, sketch, versions};
 pub use crate::edit::{alternatives, region_presets};
 pub use crate::faults::profile;
@@ -12,4 +15,19 @@ pub use crate::registry::{judge, promises, tolerance};
 pub mod code {
     pub use crate::edit::code::*;
     pub use crate::input::needs::is_opened_by;
+}
+
+impl Scenario {
+    /// The gallery scenario that this one is, or was made from. Released documents and links keep no other trace of
+    /// their origin than its title, which is unique in the gallery.
+    #[doc(hidden)]
+    pub fn origin(&self) -> Option<&'static GalleryItem> {
+        gallery().iter().find(|item| item.title == self.title)
+    }
+
+    /// Whether its origin has this path.
+    #[doc(hidden)]
+    pub fn is_from(&self, path: &str) -> bool {
+        self.origin().is_some_and(|item| item.path == path)
+    }
 }

@@ -1,7 +1,7 @@
 //! What became of an operator's orders. A run keeps this with its state, so it outlasts the events, but it is only
 //! observed and is part of no digest.
 
-use crate::describe::{About, Weight};
+use crate::describe::{About, Facts, Weight};
 use crate::event::{EventKind, StepReport};
 use crate::history::Moment;
 use crate::id::{NodeId, OrderName};
@@ -67,11 +67,11 @@ impl OrderState {
     }
 
     /// The state after the step in which the order was given.
-    pub(crate) fn first(about: &About, report: &StepReport) -> Self {
+    pub(crate) fn first(about: &About, facts: &Facts, report: &StepReport) -> Self {
         let rule = |note: &Note| &about.rules[usize::from(note.rule)];
         if let Some(EventKind::Intervene { refused: Some(why), .. }) = report.event.map(|event| event.kind) {
             Self::NoEffect(why)
-        } else if let Some(note) = report.notes.iter().find(|note| rule(note).refuses_order()) {
+        } else if let Some(note) = report.notes.iter().find(|note| facts.is_refusal(note.rule)) {
             Self::Refused(*note)
         } else if report.sent.is_empty() && report.notes.iter().all(|it| rule(it).weight == Weight::Routine) {
             Self::NoEffect(NoEffect::NothingToChange)

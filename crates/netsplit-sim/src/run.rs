@@ -1,19 +1,20 @@
 //! `dyn Run`: the protocol-independent interface to a run, used by the page, the command line and scenarios.
 
 use std::collections::BTreeSet;
-use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use netsplit_words::say;
 use thiserror::Error;
 
 use crate::clock::LocalTime;
+use crate::compat::conventions;
 use crate::describe::display::{Annotations, Plot, Presentation};
-use crate::describe::graph::{Activity, Graph, RequestTrace, Sample, Usage};
+use crate::describe::graph::MapRun;
 use crate::describe::membership::Membership;
+use crate::describe::state_facts::{ServerFacts, SideFacts};
 use crate::describe::{
-    About, Answer, Ask, Mark, MessageView, NodeView, Paper, Question, Replicas, SideView, Subject, TimerView,
-    Violation, Window,
+    About, Answer, Ask, Facts, Mark, MessageView, NodeView, Paper, Question, Replicas, SideView, Subject,
+    TimerView, Violation, Window,
 };
 use crate::encode::Digest;
 use crate::event::{Event, Fate, Sent};
@@ -36,6 +37,10 @@ use crate::transitions::Transitions;
 pub trait Run {
     /// The protocol's description.
     fn about(&self) -> &'static About;
+    /// What that description means.
+    fn facts(&self) -> Rc<Facts> {
+        Rc::new(conventions::facts(self.about()))
+    }
     /// The papers that the sections of the protocol's rules refer to.
     fn papers(&self) -> &'static [Paper] {
         &[]
@@ -209,6 +214,11 @@ pub trait Run {
     }
     /// A participant's state, with the part of its log inside `window`.
     fn node_in(&self, id: NodeId, window: Window) -> NodeView;
+    /// What the texts of this view of a server mean.
+    #[doc(hidden)]
+    fn server_facts(&self, server: NodeId, view: &NodeView) -> ServerFacts {
+        conventions::server_facts(server, view)
+    }
     /// The step that last changed a participant. Its view stays the same as long as this value does.
     fn changed_at(&self, id: NodeId) -> Step;
     /// Whether a participant is up, paused or crashed.
@@ -244,6 +254,11 @@ pub trait Run {
     fn replicas(&self) -> Replicas;
     /// What these servers can do among themselves.
     fn side(&self, members: &BTreeSet<NodeId>) -> SideView;
+    /// The same in parts.
+    #[doc(hidden)]
+    fn side_facts(&self, members: &BTreeSet<NodeId>) -> SideFacts {
+        conventions::side_facts(self.side(members))
+    }
     /// The latest configuration, if orders can change it.
     #[doc(hidden)]
     fn membership(&self) -> Option<Membership> {
@@ -271,45 +286,14 @@ pub trait Run {
         Plot::default()
     }
 
-    /// The system's structure, if its nodes have names and talk along edges.
+    /// What only a service map has; `None` for any other run.
     #[doc(hidden)]
-    fn graph(&self) -> Option<Rc<Graph>> {
+    fn map(&self) -> Option<&dyn MapRun> {
         None
-    }
-    /// What goes on in that graph at the cursor.
-    #[doc(hidden)]
-    fn activity(&self) -> Activity {
-        Activity::default()
-    }
-    /// What each server has done up to the cursor; empty without a graph.
-    #[doc(hidden)]
-    fn usage(&self) -> Vec<Usage> {
-        Vec::new()
     }
     /// The server that a client's next request goes to, if it reconnects and is cut off from its home.
     #[doc(hidden)]
     fn reconnects_to(&self, _client: NodeId) -> Option<NodeId> {
-        None
-    }
-    /// `x=A`, if a server is running and that says all that it stores.
-    #[doc(hidden)]
-    fn only_value(&self, _server: NodeId) -> Option<String> {
-        None
-    }
-    /// A server's load in each of the last whole seconds, at most 60 and oldest first; empty without a graph.
-    #[doc(hidden)]
-    fn series(&self, _server: NodeId) -> Vec<Sample> {
-        Vec::new()
-    }
-    /// The traces of the requests with these numbers, as far as their events are retained and before the cursor.
-    /// It reads all those events.
-    #[doc(hidden)]
-    fn traces(&self, _requests: RangeInclusive<u32>) -> Vec<RequestTrace> {
-        Vec::new()
-    }
-    /// The number of the request that an in-flight message belongs to, in a system that has traces.
-    #[doc(hidden)]
-    fn request_of(&self, _id: MessageId) -> Option<u32> {
         None
     }
 
@@ -458,7 +442,7 @@ pub enum Progress {
 pub enum Stopped {
     /// Too many events occur at one instant: the system is busy but makes no progress. A service map whose
     /// unfinished work exceeds its memory stops in the same way, with a `limit` of zero.
-    #[error("{}", overwhelmed(*at, *limit))]
+    #[error("{}", crate::compat::livelock_message(*at, *limit))]
     Livelock {
         /// The time of the livelock.
         at: SimTime,
@@ -479,17 +463,6 @@ pub enum Stopped {
         /// The number of steps in the run.
         has: u64,
     },
-}
-
-fn overwhelmed(at: SimTime, limit: u32) -> String {
-    match limit {
-        0 => say!(
-            "at {at}, unfinished calls and jobs need more than {most} MB; lower the rate, a fan-out, a timeout or a queue's size",
-            at,
-            most = crate::limits::HELD_BYTES >> 20
-        ),
-        _ => say!("livelock: more than {limit} events at {at}; time no longer advances", limit, at),
-    }
 }
 
 /// Whether a participant is running.

@@ -4,7 +4,7 @@ use anyhow::{Result, anyhow, bail, ensure};
 use clap::Args;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::open::open;
-use netsplit_sim::describe::graph::Graph;
+use netsplit_sim::describe::graph::{Graph, MapRun};
 use netsplit_sim::extension::{Action, FaultRule, Target};
 use netsplit_sim::limits;
 use netsplit_sim::run::Run;
@@ -158,7 +158,7 @@ fn target(record: &RunRecord, action: Action, name: &str) -> Result<Target> {
     let target = known.clone().unwrap_or_else(|| Target::from(name));
     if known.is_none()
         && matches!(target, Target::Region(_))
-        && let Some(graph) = open(record)?.graph()
+        && let Some(graph) = open(record)?.map().map(MapRun::graph)
     {
         return part(&graph, name).ok_or_else(|| {
             let all = Vec::from_iter(graph.groups.iter().map(|group| group.name.as_str()).chain(names));

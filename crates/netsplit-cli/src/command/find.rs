@@ -6,7 +6,7 @@ use std::time::Instant;
 
 use anyhow::{Context, Result, ensure};
 use netsplit_explore::find::exhaustive::{Bounds, Ending, Exhaustive, GivenBounds};
-use netsplit_explore::find::{Finding, Options, Results, Search, Trial, is_liveness};
+use netsplit_explore::find::{Finding, Options, Results, Search, Trial};
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::link::fingerprint::Fingerprint;
 use netsplit_scenarios::link::{self, Position};
@@ -84,8 +84,8 @@ fn checked(arguments: &FindArguments, search: &Search, record: &RunRecord) -> Re
     let applicable = (0..)
         .zip(about.properties)
         .filter(|(index, _)| run.check_status(*index) != CheckStatus::Inapplicable);
-    let properties = applicable.map(|(_, property)| property.name.to_owned());
-    let properties = properties.filter(|name| !(arguments.exhaustive && is_liveness(name)));
+    let checked = applicable.filter(|(index, _)| !(arguments.exhaustive && run.facts().is_liveness(*index)));
+    let properties = checked.map(|(_, property)| property.name.to_owned());
     Ok(properties.chain(claim.map(|claim| format!("{} history", claim.name()))).collect())
 }
 
@@ -142,7 +142,7 @@ fn shrink(search: &Search, found: &Finding, err: &mut dyn Write) -> Result<Shrun
     let (mut finding, elapsed) = (shrink.best().clone(), begun.elapsed());
 
     let mut run = open(&finding.record)?;
-    if run.graph().is_some() {
+    if run.map().is_some() {
         rename(&*run, &mut finding.sentence);
     }
     let mut explanation =

@@ -13,6 +13,7 @@ use netsplit_scenarios::measure::query::Reading;
 use netsplit_scenarios::measure::{Measurements, experiment};
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::registry::judge;
+use netsplit_sim::describe::graph::MapRun;
 use netsplit_sim::describe::graph::Usage;
 use netsplit_sim::run::{Limits, Progress, Run};
 use netsplit_words::say;
@@ -123,7 +124,7 @@ impl Trial {
     /// Ends the run at its cursor.
     pub fn stop(&mut self) {
         self.sample.verdict.violated = self.violated().map(str::to_owned).collect();
-        self.sample.usage = self.run.usage();
+        self.sample.usage = self.run.map().map(MapRun::usage).unwrap_or_default();
         self.sample.shortfalls = experiment::shortfalls(&*self.run);
         self.sample.shortfalls.extend(experiment::cut_short(&*self.run));
         self.measured = Some(Measurements::of(&*self.run));

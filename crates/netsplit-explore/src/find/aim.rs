@@ -1,6 +1,5 @@
 //! The moment that a fault is aimed at, and the interventions that fit it.
 
-use netsplit_sim::describe::Tone;
 use netsplit_sim::event::Fate;
 use netsplit_sim::id::{MessageId, NodeId, Topology};
 use netsplit_sim::intervention::Intervention;
@@ -11,7 +10,7 @@ use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
 
 use super::action::Target;
-use super::observe::{servers_in, visible_timers};
+use super::observe::{leaders, visible_timers};
 use super::random::Choose;
 
 /// The moment that a fault is aimed at.
@@ -30,7 +29,7 @@ impl Aim<'_> {
         let wanted = match target {
             Target::Actor => [Some(self.actor), self.peer],
             Target::Peer => [self.peer, Some(self.actor)],
-            Target::Leader => [draw.any(&Vec::from_iter(servers_in(self.run, Tone::Lead))), None],
+            Target::Leader => [draw.any(&Vec::from_iter(leaders(self.run))), None],
             Target::Any => [None, None],
         };
         let wanted = wanted.into_iter().flatten().find(|id| !id.is_client());

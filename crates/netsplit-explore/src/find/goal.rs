@@ -1,7 +1,6 @@
 //! What a search looks for.
 
 use netsplit_scenarios::document::expectation::{Claim, Expectation};
-use netsplit_sim::describe::{About, Tone};
 use netsplit_sim::run::Run;
 use netsplit_words::{say, told};
 use serde::{Deserialize, Serialize};
@@ -49,20 +48,15 @@ pub struct Offer {
 pub(super) fn offers(run: &dyn Run) -> Vec<Offer> {
     let about = run.about();
     // A graph may hold several clusters, and its clients' history is not that of a register.
-    let is_one_cluster = run.graph().is_none();
-    let has_role = |tone| is_one_cluster && about.roles.iter().any(|role| role.tone == tone);
+    let is_one_cluster = run.map().is_none();
+    let has_leaders = is_one_cluster && run.facts().has_leaders();
     let has_clients = run.topology().clients > 0 && !about.functions.is_empty();
     let is_store = has_clients && is_one_cluster;
     let not_linearizable = Goal::Inconsistent(Claim("linearizable"));
     let general = [
         (true, "failure", say!("a promise is broken"), Goal::Failure),
-        (has_role(Tone::Lead), "two-leaders", say!("two servers lead at once"), Goal::TwoLeaders),
-        (
-            has_role(Tone::Lead) && has_role(Tone::Contend),
-            "split-vote",
-            say!("a vote is split"),
-            Goal::SplitVote,
-        ),
+        (has_leaders, "two-leaders", say!("two servers lead at once"), Goal::TwoLeaders),
+        (has_leaders && run.facts().has_candidates(), "split-vote", say!("a vote is split"), Goal::SplitVote),
         (is_store, "stale-read", say!("a read is stale"), Goal::StaleRead),
         (is_store, "lost-write", say!("an acknowledged write is lost"), Goal::LostWrite),
         (is_store, "not-linearizable", say!("the clients’ history is not linearizable"), not_linearizable),
@@ -84,28 +78,34 @@ pub(super) fn offers(run: &dyn Run) -> Vec<Offer> {
     general.chain(properties).collect()
 }
 
+/// The names of a protocol's liveness properties.
+#[derive(Clone, Debug)]
+pub(super) struct Liveness(Vec<&'static str>);
+
+impl Liveness {
+    pub(super) fn of(run: &dyn Run) -> Self {
+        let (facts, all) = (run.facts(), (0..).zip(run.about().properties));
+        Self(all.filter(|(index, _)| facts.is_liveness(*index)).map(|(_, property)| property.name).collect())
+    }
+}
+
 impl Goal {
     /// Whether the goal is the absence of progress, which shows only some time after the faults have ended.
-    pub(super) fn is_liveness(&self) -> bool {
+    pub(super) fn is_liveness(&self, liveness: &Liveness) -> bool {
         match self {
-            Self::Property(name) => is_liveness(name),
+            Self::Property(name) => liveness.0.contains(&name.as_str()),
             other => *other == Self::NoProgress,
         }
     }
 
     /// Whether the violation of a safety property or of a consistency model can meet the goal.
-    pub(super) fn includes_safety(&self) -> bool {
-        matches!(self, Self::Failure | Self::Property(_) | Self::Inconsistent(_)) && !self.is_liveness()
+    pub(super) fn includes_safety(&self, liveness: &Liveness) -> bool {
+        matches!(self, Self::Failure | Self::Property(_) | Self::Inconsistent(_))
+            && !self.is_liveness(liveness)
     }
 
     /// Whether some runs must go on for that time.
-    pub(super) fn includes_liveness(&self, about: &About) -> bool {
-        self.is_liveness()
-            || *self == Self::Failure && about.properties.iter().any(|property| is_liveness(property.name))
+    pub(super) fn includes_liveness(&self, liveness: &Liveness) -> bool {
+        self.is_liveness(liveness) || *self == Self::Failure && !liveness.0.is_empty()
     }
-}
-
-/// Whether the property with this name is a liveness property.
-pub fn is_liveness(property: &str) -> bool {
-    property.starts_with("eventually-") || property.starts_with("finally-")
 }

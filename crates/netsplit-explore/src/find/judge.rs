@@ -12,7 +12,7 @@ use netsplit_scenarios::expect::{Tally, missing_now};
 use netsplit_scenarios::faults::whole_faults::is_fault;
 use netsplit_scenarios::registry::blind_spots::check_status;
 use netsplit_scenarios::registry::judge::{history, model, sessions};
-use netsplit_sim::describe::{Tone, Violation};
+use netsplit_sim::describe::Violation;
 use netsplit_sim::event::EventKind;
 use netsplit_sim::history::{Moment, OpRow, Outcome};
 use netsplit_sim::id::NodeId;
@@ -21,8 +21,8 @@ use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::say;
 
-use super::goal::{Goal, is_liveness};
-use super::observe::{here, servers_in};
+use super::goal::Goal;
+use super::observe::{candidates, here, leaders};
 
 /// The time that a system gets to recover from its last fault.
 pub(super) const RECOVERY: SimDuration = SimDuration::from_secs(5);
@@ -50,7 +50,7 @@ pub(super) struct Judge {
     pub(super) is_undecided: bool,
     tally: Tally,
     /// The round in which each server last stood as a candidate, since the last election.
-    candidacies: Vec<(NodeId, String)>,
+    candidacies: Vec<(NodeId, u64)>,
 }
 
 impl Judge {
@@ -62,9 +62,11 @@ impl Judge {
     /// Checks the goals that a single moment can meet.
     pub(super) fn after_step(&mut self, run: &dyn Run, scenario: &Scenario) -> Option<Met> {
         let sentence = match &self.goal {
-            Goal::Failure | Goal::Property(_) => return self.violation(run, |name, _| !is_liveness(name)),
+            Goal::Failure | Goal::Property(_) => {
+                return self.violation(run, |property, _| !run.facts().is_liveness(property));
+            }
             Goal::TwoLeaders => {
-                let mut leaders = servers_in(run, Tone::Lead);
+                let mut leaders = leaders(run);
                 let (one, other) = leaders.next().zip(leaders.next())?;
                 say!("{one} and {other} both lead.", one, other)
             }
@@ -116,7 +118,7 @@ impl Judge {
     fn has_unchecked_property(&self, run: &dyn Run, scenario: &Scenario) -> bool {
         (0..).zip(run.about().properties).any(|(index, property)| {
             let is_wanted = match &self.goal {
-                Goal::Failure => self.judges_liveness || !is_liveness(property.name),
+                Goal::Failure => self.judges_liveness || !run.facts().is_liveness(index),
                 Goal::Property(name) => name == property.name,
                 _ => false,
             };
@@ -132,13 +134,13 @@ impl Judge {
         missing_now(run, scenario, expectation, &self.tally).is_none()
     }
 
-    /// The first violation of a wanted property that `counts`, given its name and time.
-    fn violation(&self, run: &dyn Run, counts: impl Fn(&str, SimTime) -> bool) -> Option<Met> {
-        run.violations().iter().find_map(|(moment, Violation { property, note })| {
+    /// The first violation of a wanted property that `counts`, given its position and time.
+    fn violation(&self, run: &dyn Run, counts: impl Fn(u16, SimTime) -> bool) -> Option<Met> {
+        run.violations().iter().find_map(|(moment, Violation { property: index, note })| {
             let about = run.about();
-            let property = &about.properties[usize::from(*property)];
+            let property = &about.properties[usize::from(*index)];
             let is_wanted = !matches!(&self.goal, Goal::Property(name) if name != property.name);
-            (is_wanted && counts(property.name, moment.time)).then(|| Met {
+            (is_wanted && counts(*index, moment.time)).then(|| Met {
                 goal: Goal::Property(property.name.to_owned()),
                 moment: *moment,
                 sentence: say!(
@@ -181,13 +183,13 @@ impl Judge {
 
     /// A vote is split if a candidate times out in a round in which another one stood, and nobody has won.
     fn split_vote(&mut self, run: &dyn Run) -> Option<String> {
-        if servers_in(run, Tone::Lead).next().is_some() {
+        if leaders(run).next().is_some() {
             self.candidacies.clear();
             return None;
         }
         let EventKind::Timer { node, .. } = run.event(run.step())?.kind else { return None };
-        servers_in(run, Tone::Contend).find(|candidate| *candidate == node)?;
-        let round = run.node(node).badge;
+        candidates(run).find(|candidate| *candidate == node)?;
+        let round = run.server_facts(node, &run.node(node)).round?;
         let place = self.candidacies.iter().position(|(candidate, _)| *candidate == node);
         let lost = place.map(|place| self.candidacies.remove(place).1).filter(|before| *before != round);
         let rival =

@@ -56,8 +56,6 @@ mod tests;
 #[doc(hidden)]
 pub use coverage::Coverage;
 pub use finding::Finding;
-#[doc(hidden)]
-pub use goal::is_liveness;
 pub use goal::{Goal, Offer};
 pub use netsplit_scenarios::registry::tolerance::{FaultType, FaultTypes};
 pub use results::Results;

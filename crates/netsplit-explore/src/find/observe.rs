@@ -1,6 +1,6 @@
 //! What a search reads off a run at its cursor.
 
-use netsplit_sim::describe::{TimerView, Tone};
+use netsplit_sim::describe::{Facts, TimerView};
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::run::{Run, Status};
@@ -16,12 +16,20 @@ pub(super) fn role_of(run: &dyn Run, server: NodeId) -> Option<u16> {
     run.roles(server).last().map(|(_, role)| *role)
 }
 
-/// The running servers whose role has this tone.
-pub(super) fn servers_in(run: &dyn Run, tone: Tone) -> impl Iterator<Item = NodeId> {
-    let roles = run.about().roles;
+/// The running servers that lead.
+pub(super) fn leaders(run: &dyn Run) -> impl Iterator<Item = NodeId> {
+    servers_in(run, Facts::is_leader)
+}
+
+/// The running servers that ask for votes.
+pub(super) fn candidates(run: &dyn Run) -> impl Iterator<Item = NodeId> {
+    servers_in(run, Facts::is_candidate)
+}
+
+fn servers_in(run: &dyn Run, is_wanted: fn(&Facts, u16) -> bool) -> impl Iterator<Item = NodeId> {
+    let facts = run.facts();
     run.topology().servers().filter(move |id| {
-        run.status(*id) == Status::Up
-            && role_of(run, *id).is_some_and(|role| roles[usize::from(role)].tone == tone)
+        run.status(*id) == Status::Up && role_of(run, *id).is_some_and(|role| is_wanted(&facts, role))
     })
 }
 

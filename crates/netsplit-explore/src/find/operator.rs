@@ -2,13 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_sim::describe::Tone;
 use netsplit_sim::id::{Link, NodeId, OrderName};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::random::Draw;
 
 use super::aim::{Aim, Fault};
-use super::observe::servers_in;
+use super::observe::leaders;
 use super::random::{Choose, keyed};
 
 /// One order, or a few for the same instant. A tactic's `key` selects the kinds that it uses, since repeating one
@@ -32,7 +31,7 @@ pub(super) fn orders(aim: &Aim<'_>, key: u64, draw: &mut Draw) -> Fault {
 pub(super) fn to_new_leader(aim: &Aim<'_>, key: u64, draw: &mut Draw) -> Option<(Fault, BTreeSet<Link>)> {
     let Aim { run, actor, .. } = *aim;
     run.roles(actor).last().filter(|(since, _)| since.step == run.step())?;
-    servers_in(run, Tone::Lead).find(|leader| *leader == actor)?;
+    leaders(run).find(|leader| *leader == actor)?;
     let orders = orders(aim, key, draw);
     let spares = run.membership()?.spares;
     let is_inside = |id: &NodeId| {

@@ -71,13 +71,15 @@ impl Plan {
         let is_first = number == 0;
         // Runs that wait for recovery are several times as long as the others.
         let for_liveness = search.faults_for_liveness.as_ref();
-        let for_liveness = for_liveness.filter(|_| is_first || goal.is_liveness() || draw.one_in(4));
+        let for_liveness =
+            for_liveness.filter(|_| is_first || goal.is_liveness(&search.liveness) || draw.one_in(4));
         let allowed = for_liveness.unwrap_or(&search.faults).clone();
 
         // With servers that stay down, an order can leave a cluster without a majority through no fault of its own.
         let all_return = allowed.contains(&FaultType::Restart) && !allowed.contains(&FaultType::Halt);
-        let gives_orders =
-            !is_first && search.tolerance.expects_orders && (all_return || !goal.is_liveness());
+        let gives_orders = !is_first
+            && search.tolerance.expects_orders
+            && (all_return || !goal.is_liveness(&search.liveness));
         // Each leader in turn is cut off with an unfinished order. Any further fault would break that chain.
         let is_succession = gives_orders && allowed.contains(&FaultType::Wall) && draw.one_in(4);
 

@@ -49,7 +49,10 @@ impl Method {
         // Only aimed runs give orders.
         match number % if search.tolerance.expects_orders { 8 } else { 3 } {
             _ if search.has_only_walks => Self::Walks,
-            _ if number < OPENING || !search.goal.includes_safety() || search.base.scenario.has_map() => {
+            _ if number < OPENING
+                || !search.goal.includes_safety(&search.liveness)
+                || search.base.scenario.has_map() =>
+            {
                 Self::Aimed
             }
             1 if search.has_outages && number % RUNS_PER_OUTAGE == 1 => Self::Outages,

@@ -13,7 +13,6 @@ use netsplit_scenarios::open::{check, open};
 use netsplit_scenarios::registry::tolerance::{FaultType, FaultTypes, Tolerance, UnknownName};
 use netsplit_sim::conditions::system_model::Timing;
 use netsplit_sim::describe::ParamValue;
-use netsplit_sim::describe::Tone;
 use netsplit_sim::history::{Operation, Value};
 use netsplit_sim::run::{Progress, Run};
 use netsplit_sim::time::{SimDuration, SimTime};
@@ -22,7 +21,7 @@ use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
 use super::finding::Finding;
-use super::goal::{Goal, Offer, offers};
+use super::goal::{Goal, Liveness, Offer, offers};
 use super::observe::visible_timers;
 use super::steps::untimed;
 
@@ -85,6 +84,7 @@ pub struct Search {
     /// The scenario without its faults.
     pub(super) base: RunRecord,
     pub(super) goal: Goal,
+    pub(super) liveness: Liveness,
     pub(super) tolerance: Tolerance,
     /// The faults that runs may have.
     pub(super) faults: FaultTypes,
@@ -126,11 +126,12 @@ impl Search {
         // A fault that the user has added to the model applies to liveness too.
         let suits_liveness =
             |fault: &FaultType| tolerance.liveness.contains(fault) || !tolerance.safety.contains(fault);
-        let faults_for_liveness = goal.includes_liveness(run.about()).then(|| {
+        let liveness = Liveness::of(&*run);
+        let faults_for_liveness = goal.includes_liveness(&liveness).then(|| {
             faults
                 .iter()
                 .copied()
-                .filter(|it| suits_liveness(it) || options.with.is_some() && goal.is_liveness())
+                .filter(|it| suits_liveness(it) || options.with.is_some() && goal.is_liveness(&liveness))
                 .collect()
         });
         // A link that becomes fast again reorders messages, unless it is FIFO.
@@ -158,7 +159,7 @@ impl Search {
             fewest_servers: base.scenario.nodes.min(if can_shrink { SMALL_CLUSTER } else { u16::MAX }),
             timeout,
             operations,
-            has_leaders: run.about().roles.iter().any(|role| role.tone == Tone::Lead),
+            has_leaders: run.facts().has_leaders(),
             has_outages: deadline.is_some()
                 && faults_for_liveness
                     .as_ref()
@@ -172,6 +173,7 @@ impl Search {
             seed: options.seed,
             base,
             goal,
+            liveness,
             tolerance,
             faults,
             faults_for_liveness,
@@ -198,7 +200,7 @@ impl Search {
     pub(super) fn why_timed(&self) -> Option<&'static str> {
         let network = &self.base.scenario.network;
         let is_fifo = network.link.fifo || network.links.iter().any(|(_, link)| link.fifo);
-        if !self.goal.includes_safety() {
+        if !self.goal.includes_safety(&self.liveness) {
             Some(say!("the goal is neither a safety property nor the consistency of the history"))
         } else if !self.tolerance.is_untimed {
             Some(say!("the code reads the clock"))
@@ -220,8 +222,11 @@ impl Search {
 
     /// Says which of the finding's faults the protocol does not claim to tolerate; `None` if it tolerates all.
     pub fn broken_assumptions(&self, finding: &Finding) -> Option<String> {
-        let tolerated =
-            if finding.goal.is_liveness() { &self.tolerance.liveness } else { &self.tolerance.safety };
+        let tolerated = if finding.goal.is_liveness(&self.liveness) {
+            &self.tolerance.liveness
+        } else {
+            &self.tolerance.safety
+        };
         let faults = labels(&(&fault_types(&finding.record.scheduled()) - tolerated));
         (!faults.is_empty()).then(|| say!("This run has {faults}, which the protocol assumes away.", faults))
     }

@@ -40,7 +40,7 @@ impl Edit {
     pub(super) fn all(finding: &Finding, search: &Search) -> Vec<Self> {
         let (record, mut edits) = (&finding.record, Vec::new());
         // Without its requests, or with a fault that never ends, any protocol makes no progress.
-        let is_liveness = finding.goal.is_liveness() || finding.goal == Goal::LostWrite;
+        let is_liveness = finding.goal.is_liveness(&search.liveness) || finding.goal == Goal::LostWrite;
         // The run goes on a little after the failure, since an edit may delay it.
         let end = SimTime((finding.time + search.timeout + search.timeout).0.next_multiple_of(ROUND[0]));
         edits.extend((end < record.scenario.until).then_some(Self::EndAt(end)));

@@ -100,7 +100,7 @@ impl Search {
         (record.scenario.title, record.scenario.rollouts) = (now.title.clone(), now.rollouts.clone());
         // Shrinking may have removed the end of a fault, after which no progress is owed.
         let judge = Judge::new(self.goal.clone(), self.tolerance.consistency, false);
-        let trial = if earlier.goal.is_liveness() {
+        let trial = if earlier.goal.is_liveness(&self.liveness) {
             self.replay(record).ok()
         } else {
             Trial::new(0, record, judge, Scheduler::Timed, false).ok()

@@ -5,8 +5,7 @@ use std::collections::BTreeSet;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::edit::code;
 use netsplit_scenarios::registry::tolerance::FaultType;
-use netsplit_sim::describe::Tone;
-use netsplit_sim::describe::graph::Graph;
+use netsplit_sim::describe::graph::{Graph, MapRun};
 use netsplit_sim::history::{Function, Operation};
 use netsplit_sim::id::{Link, MessageId, NodeId, Topology, WallId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
@@ -18,7 +17,7 @@ use netsplit_sim::time::SimDuration;
 
 use super::action::{Action, Target};
 use super::aim::{Aim, Fault};
-use super::observe::servers_in;
+use super::observe::leaders;
 use super::operator;
 use super::plan::{INSTANT, Plan};
 use super::random::Choose;
@@ -149,7 +148,7 @@ impl Striker {
 
     fn wall(&mut self, server: NodeId, aim: &Aim<'_>, draw: &mut Draw) -> Fault {
         // The replicas of one group talk along no edge, so some walls stay unaimed.
-        let graph = aim.run.graph().filter(|_| !draw.one_in(4));
+        let graph = aim.run.map().map(MapRun::graph).filter(|_| !draw.one_in(4));
         let aimed = graph.and_then(|graph| cuts_of_edge(server, &graph, draw));
         self.raise(aimed.unwrap_or_else(|| cuts(server, aim.run.topology(), draw)), aim)
     }
@@ -161,7 +160,7 @@ impl Striker {
     }
 
     fn cross_check(&mut self, aim: &Aim<'_>, draw: &mut Draw) -> Option<Fault> {
-        let mut leaders = Vec::from_iter(servers_in(aim.run, Tone::Lead));
+        let mut leaders = Vec::from_iter(leaders(aim.run));
         leaders.sort_by_key(|id| aim.run.roles(*id).last().map(|(since, _)| *since));
         let ([older, .., newer], client) = (leaders.as_slice(), draw.any(&self.clients)?) else {
             return None;

@@ -27,7 +27,7 @@ use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::edit::service_map::settings_at;
 use netsplit_scenarios::measure::Selection;
 use netsplit_scenarios::open::open;
-use netsplit_sim::describe::graph::Graph;
+use netsplit_sim::describe::graph::{Graph, MapRun};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
@@ -71,7 +71,8 @@ impl Review {
 
     /// Reviews the settings that the parts have at the cursor of the record's run.
     pub fn at_cursor(record: &RunRecord, run: &dyn Run) -> Result<Self, BadRun> {
-        let (Some(stored), Some(graph)) = (record.scenario.map().transpose()?, run.graph()) else {
+        let (Some(stored), Some(graph)) = (record.scenario.map().transpose()?, run.map().map(MapRun::graph))
+        else {
             return Err(BadRun(
                 say!("only a service map can be reviewed; open a flowchart, or services/shop").to_owned(),
             ));
@@ -88,7 +89,7 @@ impl Review {
         let mut base = steady(record);
         base.set_map(&map, &[])?;
         // A change may have given the routes other shares.
-        let graph = open(&base)?.graph().unwrap_or(graph);
+        let graph = open(&base)?.map().map(MapRun::graph).unwrap_or(graph);
         Ok(Self { left_out: left_out.collect(), graph: Graph::clone(&graph), base, map })
     }
 

@@ -101,7 +101,7 @@ impl Plan {
 
     /// Measures only the servers of one part of a service map, and its route if it has one.
     pub fn of_part(self, name: &str) -> Result<Self, BadStudy> {
-        let part = open(&self.record)?.graph().and_then(|graph| graph.position(name));
+        let part = open(&self.record)?.map().and_then(|map| map.graph().position(name));
         Ok(Self {
             part: Some(part.ok_or_else(|| BadStudy::UnknownPart(name.chars().take(60).collect()))?),
             ..self
@@ -116,7 +116,7 @@ impl Plan {
 
     /// The part's servers differ from point to point. A point that cannot open says so when it is run.
     fn selection(&self, point: usize) -> Option<Selection> {
-        let (part, graph) = (self.part?, open(&self.record(point, 0).ok()?).ok()?.graph()?);
+        let (part, graph) = (self.part?, open(&self.record(point, 0).ok()?).ok()?.map()?.graph());
         Some(Selection::of_group(&graph, part))
     }
 

@@ -3,9 +3,10 @@
 pub(crate) use std::collections::{BTreeMap, BTreeSet};
 
 pub(crate) use netsplit_sim::context::ServerContext;
+pub(crate) use netsplit_sim::describe::state_facts::{ServerFacts, SideFacts};
 pub(crate) use netsplit_sim::describe::{
-    About, Assumption, BadSetting, Describe, Images, MessageView, NodeView, Replicas, Settings, SideView,
-    Violation, Window,
+    About, Assumption, BadSetting, Describe, Facts, Images, MessageView, NodeView, Replicas, Settings,
+    SideView, Violation, Window,
 };
 pub(crate) use netsplit_sim::encode::Encode;
 pub(crate) use netsplit_sim::footprint::Footprint;

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_sim::describe::{Field, SideView, shown_key, shown_number, shown_value};
+use netsplit_sim::describe::state_facts::{EntryKind, SideFacts};
+use netsplit_sim::describe::{Field, shown_key, shown_number, shown_value};
 use netsplit_sim::history::{Function, OpRow, Operation, Value};
 use netsplit_sim::id::{NodeId, Topology};
 use netsplit_sim::run::Run;
@@ -59,11 +60,29 @@ fn short(value: String) -> String {
     if digits <= 3 { value } else { format!("…{}", &value[digits - 2..]) }
 }
 
+/// The label of a log entry without a command.
+pub(crate) const NO_OP_IN_A_CELL: &str = "·";
+
+/// What a log entry with this operation is, unless it is a write.
+pub(crate) fn entry_kind(operation: Option<&Operation>) -> Option<EntryKind> {
+    let Some(operation) = operation else { return Some(EntryKind::NoOp) };
+    operation.is_read().then(|| EntryKind::Read { key: shown_key(operation.key) })
+}
+
+/// The number of servers on a side of a partition.
+pub(crate) fn servers_among(members: &BTreeSet<NodeId>) -> u32 {
+    members.iter().filter(|id| !id.is_client()).count() as u32
+}
+
+/// Describes a side by its share of the servers, and what it can do.
+pub(crate) fn counted_side(count: u32, topology: Topology, ability: &str, able: bool) -> SideFacts {
+    SideFacts::counted(say!("{count} of {servers}", count, servers = topology.servers), ability, able)
+}
+
 /// Describes a side of a partition for protocols in which every server responds from its local state.
-pub(crate) fn each_answers(topology: Topology, members: &BTreeSet<NodeId>) -> SideView {
-    let count = members.iter().filter(|id| !id.is_client()).count();
-    let (servers, verb) = (topology.servers, say!("answer, may be stale"));
-    SideView { text: say!("{count} of {servers}: {verb}", count, servers, verb), able: count > 0 }
+pub(crate) fn each_answers(topology: Topology, members: &BTreeSet<NodeId>) -> SideFacts {
+    let count = servers_among(members);
+    counted_side(count, topology, say!("answer, may be stale"), count > 0)
 }
 
 /// The fields with these names in a server's view, and its role if `role` is among them.

@@ -57,7 +57,7 @@ pub(crate) use or_empty;
 /// applied. A note refers to a rule by its constant.
 ///
 /// A rule is `routine` if it applies all the time and `notable` if it explains what is happening. Otherwise
-/// it is declared by its [`Mark`]: a moment that users look for.
+/// it is declared by its [`Mark`]: a moment that users look for. A `refusal` says why an order is not carried out.
 macro_rules! rules {
     ($($kind:ident $name:ident $(($section:expr))?: $sentence:literal;)*) => {
         /// The rules. A note refers to a rule by its index in this table.
@@ -67,9 +67,25 @@ macro_rules! rules {
             $sentence,
         )),*];
         $crate::kit::tables::positions!(u16; $($name)*);
+
+        #[allow(dead_code, reason = "only protocols with orders have any")]
+        pub(super) fn refusals() -> impl Iterator<Item = u16> {
+            const IS_REFUSAL: &[bool] = &[$($crate::kit::tables::is_refusal!($kind)),*];
+            (0..).zip(IS_REFUSAL).filter_map(|(rule, is_refusal)| is_refusal.then_some(rule))
+        }
     };
 }
 pub(crate) use rules;
+
+macro_rules! is_refusal {
+    (refusal) => {
+        true
+    };
+    ($other:ident) => {
+        false
+    };
+}
+pub(crate) use is_refusal;
 
 const fn rule(mark: Option<Mark>, weight: Weight, [name, section, sentence]: [&'static str; 3]) -> Rule {
     Rule { name, section, sentence, mark, weight }
@@ -86,6 +102,7 @@ macro_rules! kinds_of_rules {
 kinds_of_rules! {
     routine: None, Routine;
     notable: None, Notable;
+    refusal: None, Notable;
     election: Some(Mark::Election), Notable;
     commit: Some(Mark::Commit), Notable;
     fault: Some(Mark::Fault), Notable;
@@ -104,7 +121,7 @@ macro_rules! roles {
         }),*];
 
         /// Indices into the role table.
-        pub(super) mod role {
+        pub(crate) mod role {
             $crate::kit::tables::positions!(u16; $($name)*);
         }
     };

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_sim::describe::state_facts::{EntryKind, ServerFacts, SideFacts};
 use netsplit_sim::describe::{
-    About, Answer, Ask, BadSetting, Describe, Field, Images, LogCell, LogMark, LogPanel, MessageView,
+    About, Answer, Ask, BadSetting, Describe, Facts, Field, Images, LogCell, LogMark, LogPanel, MessageView,
     NodeView, Panel, Paper, Question, Settings, SideView, Subject, Window,
 };
 use netsplit_sim::id::{NodeId, Topology};
@@ -16,15 +17,26 @@ use super::about::{ABOUT, role};
 use super::config::Config;
 use super::disk::{Command, Disk};
 use super::message::Message;
+use super::message::kind;
 use super::server::{Role, Server};
 use super::{Ballot, MultiPaxos, questions};
 use crate::kit::client::Client;
 use crate::kit::key_values;
-use crate::kit::shown::{field, fields_named, operation_in_a_cell, shown_operation};
+use crate::kit::shown::{
+    NO_OP_IN_A_CELL, counted_side, entry_kind, field, fields_named, operation_in_a_cell, servers_among,
+    shown_operation,
+};
 
 impl Describe for MultiPaxos {
     fn about() -> &'static About {
         &ABOUT
+    }
+
+    fn facts(_config: &Config, _about: &About) -> Facts {
+        Facts::default()
+            .with_leaders([role::LEADER])
+            .with_candidates([role::PROPOSER])
+            .with_requests([kind::CLIENT_REQUEST])
     }
 
     fn papers() -> &'static [Paper] {
@@ -61,12 +73,34 @@ impl Describe for MultiPaxos {
         }
     }
 
+    fn server_facts(
+        _: &Config,
+        id: NodeId,
+        _: Option<&Server>,
+        disk: &Self::Disk,
+        view: &NodeView,
+    ) -> ServerFacts {
+        let Ballot { round, proposer } = disk.promised;
+        ServerFacts {
+            round: Some(u64::from(round) << 16 | u64::from(proposer.raw())),
+            ..ServerFacts::of_log(id, view, |index| kind_at(disk, index))
+        }
+    }
+
     fn role(_config: &Config, server: Option<&Server>) -> u16 {
         match server.map(|server| &server.role) {
             None | Some(Role::Acceptor) => role::ACCEPTOR,
             Some(Role::Proposer(_)) => role::PROPOSER,
             Some(Role::Leader(_)) => role::LEADER,
         }
+    }
+
+    fn side(config: &Config, topology: Topology, members: &BTreeSet<NodeId>) -> SideView {
+        side(config, topology, members).into()
+    }
+
+    fn side_facts(world: &World<Self>, members: &BTreeSet<NodeId>) -> SideFacts {
+        side(world.config(), world.topology(), members)
     }
 
     fn client(_config: &Config, _id: NodeId, client: &Client) -> NodeView {
@@ -77,20 +111,6 @@ impl Describe for MultiPaxos {
         MessageView { kind: message.kind(), title: title(message), fields: Vec::new() }
     }
 
-    /// §2.2: leading requires a quorum of promises, and choosing a value requires a quorum of acceptances.
-    fn side(config: &Config, topology: Topology, members: &BTreeSet<NodeId>) -> SideView {
-        let count = members.iter().filter(|id| !id.is_client()).count() as u32;
-        let servers = u32::from(topology.servers);
-        let (elects, chooses) = (count >= config.phase_1_quorum(), count >= config.phase_2_quorum());
-        let text = match (elects, chooses) {
-            (true, true) => say!("{count} of {servers}: can elect and choose", count, servers),
-            (false, true) => say!("{count} of {servers}: can only choose", count, servers),
-            (true, false) => say!("{count} of {servers}: can only elect", count, servers),
-            (false, false) => say!("{count} of {servers}: cannot elect or choose", count, servers),
-        };
-        SideView { text, able: elects && chooses }
-    }
-
     fn questions(world: &World<Self>, run: &dyn Run, about: Subject) -> Vec<Question> {
         questions::questions(world, run, about)
     }
@@ -98,6 +118,19 @@ impl Describe for MultiPaxos {
     fn answer(world: &World<Self>, run: &dyn Run, ask: Ask) -> Answer {
         questions::answer(world, run, ask)
     }
+}
+
+/// §2.2: leading requires a quorum of promises, and choosing a value requires a quorum of acceptances.
+fn side(config: &Config, topology: Topology, members: &BTreeSet<NodeId>) -> SideFacts {
+    let count = servers_among(members);
+    let (elects, chooses) = (count >= config.phase_1_quorum(), count >= config.phase_2_quorum());
+    let ability = match (elects, chooses) {
+        (true, true) => say!("can elect and choose"),
+        (false, true) => say!("can only choose"),
+        (true, false) => say!("can only elect"),
+        (false, false) => say!("cannot elect or choose"),
+    };
+    counted_side(count, topology, ability, elects && chooses)
 }
 
 fn fields(config: &Config, server: Option<&Server>, disk: &Disk) -> Vec<Field> {
@@ -172,8 +205,15 @@ fn log(disk: &Images<'_, MultiPaxos>, window: Window) -> LogPanel {
     }
 }
 
+fn kind_at(disk: &Disk, index: u64) -> Option<EntryKind> {
+    let command = disk.chosen.get(index).or_else(|| Some(&disk.accepted.get(&index)?.command))?;
+    entry_kind(command.as_ref().map(|request| &request.operation))
+}
+
 fn label(command: &Command) -> String {
-    command.as_ref().map_or_else(|| "·".to_owned(), |request| operation_in_a_cell(&request.operation))
+    command
+        .as_ref()
+        .map_or_else(|| NO_OP_IN_A_CELL.to_owned(), |request| operation_in_a_cell(&request.operation))
 }
 
 fn shown(command: &Command) -> String {

@@ -1,6 +1,6 @@
 //! Static metadata for PBFT: names, shapes, timers and properties.
 
-use netsplit_sim::describe::{About, Role};
+use netsplit_sim::describe::About;
 use netsplit_sim::history::Function;
 
 use super::cards::{DEPARTURES, INTOLERABLE, MODEL_CARD, RULE_CARD};
@@ -36,8 +36,8 @@ roles! {
     BACKUP: "backup", 'B', Plain, Circle;
     // The server has left its view, and the next view has not started.
     WAITING: "between views", 'V', Contend, Diamond;
-    LYING_PRIMARY: "lying primary", Role::LIAR, Info, Hexagon;
-    LIAR: "liar", Role::LIAR, Info, Circle;
+    LYING_PRIMARY: "lying primary", '!', Info, Hexagon;
+    LIAR: "liar", '!', Info, Circle;
     CLIENT: "client", 'c', Client, Square;
 }
 

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_sim::describe::state_facts::{ServerFacts, SideFacts};
 use netsplit_sim::describe::{
-    About, Answer, Ask, BadSetting, Describe, Images, MessageView, NodeView, Paper, Question, Settings,
-    SideView, Subject, Window,
+    About, Answer, Ask, BadSetting, Describe, Facts, Images, MessageView, NodeView, Paper, Question,
+    Settings, SideView, Subject, Window,
 };
 use netsplit_sim::id::{Link, MessageId, NodeId, Topology};
 use netsplit_sim::run::Run;
@@ -12,15 +13,26 @@ use netsplit_sim::world::World;
 use netsplit_words::say;
 
 use super::about::ABOUT;
+use super::about::role;
 use super::client::Client;
 use super::config::{Behaviour, Config};
 use super::message::Message;
+use super::message::kind;
 use super::server::Server;
 use super::{Pbft, liars, questions, views};
+use crate::kit::shown::{counted_side, servers_among};
 
 impl Describe for Pbft {
     fn about() -> &'static About {
         &ABOUT
+    }
+
+    fn facts(_config: &Config, _about: &About) -> Facts {
+        Facts::default()
+            .with_leaders([role::PRIMARY])
+            .with_candidates([role::WAITING])
+            .with_liars([role::LYING_PRIMARY, role::LIAR])
+            .with_requests([kind::REQUEST])
     }
 
     fn papers() -> &'static [Paper] {
@@ -41,8 +53,27 @@ impl Describe for Pbft {
         views::server::view(config, server, disk, window)
     }
 
+    fn server_facts(
+        _: &Config,
+        id: NodeId,
+        _: Option<&Server>,
+        disk: &Self::Disk,
+        view: &NodeView,
+    ) -> ServerFacts {
+        let log = ServerFacts::of_log(id, view, |number| views::log::kind_at(disk, number));
+        ServerFacts { round: Some(disk.view.0), ..log }
+    }
+
     fn role(config: &Config, server: Option<&Server>) -> u16 {
         views::server::role(config, server)
+    }
+
+    fn side(config: &Config, topology: Topology, members: &BTreeSet<NodeId>) -> SideView {
+        side(config, topology, members).into()
+    }
+
+    fn side_facts(world: &World<Self>, members: &BTreeSet<NodeId>) -> SideFacts {
+        side(world.config(), world.topology(), members)
     }
 
     fn client(config: &Config, _id: NodeId, client: &Client) -> NodeView {
@@ -61,19 +92,6 @@ impl Describe for Pbft {
             && world.message(id).is_some_and(|message| liars::is_lie(behaviour, to, message))
     }
 
-    /// §4: any agreement needs a quorum. Liars are counted, because the other servers cannot identify them.
-    fn side(config: &Config, topology: Topology, members: &BTreeSet<NodeId>) -> SideView {
-        let count = members.iter().filter(|id| !id.is_client()).count() as u32;
-        let servers = u32::from(topology.servers);
-        let able = count >= config.quorum();
-        let text = if able {
-            say!("{count} of {servers}: can agree", count, servers)
-        } else {
-            say!("{count} of {servers}: cannot agree", count, servers)
-        };
-        SideView { text, able }
-    }
-
     fn questions(world: &World<Self>, run: &dyn Run, about: Subject) -> Vec<Question> {
         questions::questions(world, run, about)
     }
@@ -81,4 +99,11 @@ impl Describe for Pbft {
     fn answer(world: &World<Self>, run: &dyn Run, ask: Ask) -> Answer {
         questions::answer(world, run, ask)
     }
+}
+
+/// §4: any agreement needs a quorum. Liars are counted, because the other servers cannot identify them.
+fn side(config: &Config, topology: Topology, members: &BTreeSet<NodeId>) -> SideFacts {
+    let count = servers_among(members);
+    let able = count >= config.quorum();
+    counted_side(count, topology, if able { say!("can agree") } else { say!("cannot agree") }, able)
 }

@@ -1,6 +1,6 @@
 //! Static metadata for the protocol: names, shapes, timers, orders and properties.
 
-use netsplit_sim::describe::{About, Order};
+use netsplit_sim::describe::{About, Facts, Order};
 use netsplit_sim::history::Function;
 use netsplit_words::word;
 
@@ -8,7 +8,7 @@ use super::cards::{DEPARTURES, INTOLERABLE, MODEL_CARD, RULE_CARD};
 use super::cassandra_cards;
 use super::config::{FLAWS, PARAMS};
 use super::message::{MESSAGES, kind};
-use super::rules::RULES;
+use super::rules::{RULES, refusals};
 use crate::kit::params::chosen;
 use crate::kit::tables::{properties, roles, timers};
 
@@ -94,6 +94,17 @@ pub(super) static AS_CASSANDRA: About = About {
     departures: || cassandra_cards::DEPARTURES,
     ..ABOUT
 };
+
+/// The store has no elections. Yet stored fault rules strike its coordinator as “the leader”, and released searches
+/// take a stand-in for a candidate.
+pub(super) fn facts() -> Facts {
+    Facts::default()
+        .with_leaders([role::COORDINATOR])
+        .with_candidates([role::STAND_IN])
+        .with_requests([kind::REQUEST])
+        .with_refusals(refusals())
+        .with_client_params(&["read_level", "write_level"])
+}
 
 const ORDERS: &[Order] = &[
     Order {

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_sim::describe::state_facts::{ServerFacts, SideFacts};
 use netsplit_sim::describe::{
-    About, Answer, Ask, BadSetting, Describe, Images, MessageView, NodeView, Paper, Question, Replicas,
-    Settings, SideView, Subject, Window,
+    About, Answer, Ask, BadSetting, Describe, Facts, Images, MessageView, NodeView, Paper, Question,
+    Replicas, Settings, SideView, Subject, Window,
 };
 use netsplit_sim::id::{NodeId, OrderName, Topology};
 use netsplit_sim::note::Note;
@@ -12,7 +13,7 @@ use netsplit_sim::order::{GivenOrder, OrderState};
 use netsplit_sim::run::Run;
 use netsplit_sim::world::World;
 
-use super::about::{ABOUT, AS_CASSANDRA, WITH_SIBLINGS, WITH_TIMESTAMPS};
+use super::about::{self, ABOUT, AS_CASSANDRA, WITH_SIBLINGS, WITH_TIMESTAMPS};
 use super::client::Client;
 use super::object::Reconciliation;
 use super::server::Server;
@@ -50,8 +51,15 @@ macro_rules! describe {
                 views::server::view(Self::config(config), Self::options(config), id, server, disk.live)
             }
 
-            fn only_value(config: &Self::Config, server: &Server, disk: &Self::Disk) -> Option<String> {
-                views::server::only_value(views::server::kept(Self::config(config), server, disk))
+            fn server_facts(
+                config: &Self::Config,
+                _id: NodeId,
+                server: Option<&Server>,
+                disk: &Self::Disk,
+                _view: &NodeView,
+            ) -> ServerFacts {
+                let kept = server.map(|server| views::server::kept(Self::config(config), server, disk));
+                ServerFacts { only_value: kept.and_then(views::server::only_value), ..ServerFacts::default() }
             }
 
             fn role(_config: &Self::Config, server: Option<&Server>) -> u16 {
@@ -74,12 +82,18 @@ macro_rules! describe {
                 }
             }
 
-            fn side(config: &Self::Config, _topology: Topology, side: &BTreeSet<NodeId>) -> SideView {
-                let config = Self::config(config);
-                views::cluster::side_by_counts(config, ServerSet::first(config.members), side)
+            fn facts(config: &Self::Config, _about: &About) -> Facts {
+                let has_timestamps = Self::config(config).reconciliation == Reconciliation::LastWriterWins;
+                let has_deletes = Self::options(config).is_cassandra() || Self::DELETES && has_timestamps;
+                about::facts().with_deletes(has_deletes)
             }
 
-            fn side_in(world: &World<Self>, side: &BTreeSet<NodeId>) -> SideView {
+            fn side(config: &Self::Config, _topology: Topology, side: &BTreeSet<NodeId>) -> SideView {
+                let config = Self::config(config);
+                views::cluster::side_by_counts(config, ServerSet::first(config.members), side).into()
+            }
+
+            fn side_facts(world: &World<Self>, side: &BTreeSet<NodeId>) -> SideFacts {
                 views::cluster::side(world, side)
             }
 

@@ -109,11 +109,11 @@ rules! {
     notable SWITCH_READS: "{node} finds that all keys are copied for the change of {node}: reads now use the new ring.";
     notable SETTLE_RING: "{node} completes the change of {node}: former homes get no more writes.";
     notable CLEAN_UP: "{node} drops the keys for which it is no longer a home; keys: {n}.";
-    notable REFUSE_ORDER_CHANGING: "The ring is still changing.";
-    notable REFUSE_ORDER_TOO_FEW: "Fewer members than replicas would remain.";
-    notable REFUSE_ORDER_RUNNING: "{node} is running and can leave by itself.";
-    notable REFUSE_ORDER_NOT_MEMBER: "{node} is not a member.";
-    notable REFUSE_ORDER_CLEAN: "{node} holds only its own keys.";
+    refusal REFUSE_ORDER_CHANGING: "The ring is still changing.";
+    refusal REFUSE_ORDER_TOO_FEW: "Fewer members than replicas would remain.";
+    refusal REFUSE_ORDER_RUNNING: "{node} is running and can leave by itself.";
+    refusal REFUSE_ORDER_NOT_MEMBER: "{node} is not a member.";
+    refusal REFUSE_ORDER_CLEAN: "{node} holds only its own keys.";
     // Drivers.
     routine CLIENT_SKIP: "{node} has no connection to {node}, and turns to the next server.";
     client CLIENT_NO_COORDINATOR: "{node} has no connection to {node} or any other server of its region, so its request fails.";

@@ -1,13 +1,13 @@
 //! Raft's static metadata: names, shapes, timers and properties.
 
-use netsplit_sim::describe::About;
+use netsplit_sim::describe::{About, Facts};
 use netsplit_sim::history::Function;
 
 use super::cards::{DEPARTURES, INTOLERABLE, MODEL_CARD, RULE_CARD};
 use super::config::{FLAWS, PARAMS, ROLLOUTS, TAMPERS};
 use super::message::{MESSAGES, kind};
 use super::orders::ORDERS;
-use super::rules::RULES;
+use super::rules::{RULES, refusals};
 use crate::kit::tables::{properties, roles, timers};
 
 /// The description of Raft.
@@ -36,6 +36,14 @@ pub(super) static ABOUT: About = About {
 
 /// A member that stays out after losing its disk is no worse than one that stays down.
 pub(super) static TOLERATING_LOST_DISKS: About = About { intolerable: INTOLERABLE.split_at(1).1, ..ABOUT };
+
+pub(super) fn facts() -> Facts {
+    Facts::default()
+        .with_leaders([role::LEADER])
+        .with_candidates([role::CANDIDATE, role::PRE_CANDIDATE])
+        .with_requests([kind::CLIENT_REQUEST])
+        .with_refusals(refusals())
+}
 
 roles! {
     FOLLOWER: "follower", 'F', Plain, Circle;

@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 
 use netsplit_sim::describe::membership::Membership;
+use netsplit_sim::describe::state_facts::{ServerFacts, SideFacts};
 use netsplit_sim::describe::{
-    About, Answer, Ask, BadSetting, Describe, Images, MessageView, NodeView, Paper, Question, Settings,
-    SideView, Subject, Window,
+    About, Answer, Ask, BadSetting, Describe, Facts, Images, MessageView, NodeView, Paper, Question,
+    Settings, SideView, Subject, Window,
 };
 use netsplit_sim::id::{NodeId, OrderName, Topology};
 use netsplit_sim::note::Note;
@@ -13,10 +14,9 @@ use netsplit_sim::order::{GivenOrder, OrderState};
 use netsplit_sim::run::Run;
 use netsplit_sim::world::World;
 
-use super::about::{ABOUT, TOLERATING_LOST_DISKS, property};
+use super::about::{self, ABOUT, TOLERATING_LOST_DISKS, property};
 use super::client::Client;
 use super::observer::Observer;
-use super::questions::Facts;
 use super::server::Server;
 use super::variant::{DeployedRaft, Raft, Variant};
 use super::{order_ends, questions, views};
@@ -32,6 +32,10 @@ macro_rules! describe {
 
             fn about_of(config: &Self::Config) -> &'static About {
                 if Self::options(config).empty_disk_stays_out { &TOLERATING_LOST_DISKS } else { &ABOUT }
+            }
+
+            fn facts(_config: &Self::Config, _about: &About) -> Facts {
+                about::facts()
             }
 
             fn papers() -> &'static [Paper] {
@@ -73,6 +77,16 @@ macro_rules! describe {
                 )
             }
 
+            fn server_facts(
+                config: &Self::Config,
+                id: NodeId,
+                server: Option<&Server>,
+                disk: &Self::Disk,
+                view: &NodeView,
+            ) -> ServerFacts {
+                views::log::facts(id, Self::initial_members(config), server, Self::disk(disk), view)
+            }
+
             fn role(_config: &Self::Config, server: Option<&Server>) -> u16 {
                 views::server::role(server)
             }
@@ -86,10 +100,10 @@ macro_rules! describe {
             }
 
             fn side(config: &Self::Config, topology: Topology, side: &BTreeSet<NodeId>) -> SideView {
-                views::cluster::side_under(Self::initial_members(config), topology, side)
+                views::cluster::side_under(Self::initial_members(config), topology, side).into()
             }
 
-            fn side_in(world: &World<Self>, side: &BTreeSet<NodeId>) -> SideView {
+            fn side_facts(world: &World<Self>, side: &BTreeSet<NodeId>) -> SideFacts {
                 views::cluster::side(Observer::of(world), side)
             }
 
@@ -107,11 +121,11 @@ macro_rules! describe {
             }
 
             fn questions(world: &World<Self>, run: &dyn Run, about: Subject) -> Vec<Question> {
-                questions::questions(&Facts::of(world, run), about)
+                questions::questions(&questions::Facts::of(world, run), about)
             }
 
             fn answer(world: &World<Self>, run: &dyn Run, ask: Ask) -> Answer {
-                questions::answer(&Facts::of(world, run), ask)
+                questions::answer(&questions::Facts::of(world, run), ask)
             }
         }
     };

@@ -101,6 +101,7 @@ use crate::kit::boots::boots;
 use crate::quorum;
 
 pub use crate::quorum::ServerSet;
+pub(crate) use about::role;
 pub use client::{Client, Pending};
 pub use config::{Backtracking, Config, Flaws, ReadMode};
 pub use contact::Contact;

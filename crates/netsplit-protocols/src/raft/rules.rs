@@ -96,19 +96,19 @@ rules! {
         "{node} believes that index {n} is committed, but no leader has had that entry on a majority of disks in its own term.";
     // Orders.
     notable ACCEPT_ORDER: "{node} accepts the order about {node}.";
-    notable REFUSE_ORDER_NO_LEADER: "There is no leader to take the order.";
-    notable REFUSE_ORDER_BUSY: "The leader is still busy with another order.";
-    notable REFUSE_ORDER_UNCOMMITTED ("dissertation §4.1"): "The previous change is not committed yet.";
-    notable REFUSE_ORDER_JOINT ("§6"): "The configuration is still joint.";
-    notable REFUSE_ORDER_NOT_JOINT: "The configuration is not joint.";
-    notable REFUSE_ORDER_MEMBER: "{node} is already a member.";
-    notable REFUSE_ORDER_NOT_MEMBER: "{node} is not a member.";
-    notable REFUSE_ORDER_NOT_VOTER: "{node} is not a voter.";
-    notable REFUSE_ORDER_NOT_LEARNER: "{node} is not a learner.";
-    notable REFUSE_ORDER_LAST_VOTER: "Without {node}, no voter would remain.";
-    notable REFUSE_ORDER_LEADS: "{node} is already the leader.";
-    notable REFUSE_ORDER_NOT_LEADER: "{node} is not the leader.";
-    notable REFUSE_ORDER_NOTHING_APPLIED: "{node} has applied no new entry.";
+    refusal REFUSE_ORDER_NO_LEADER: "There is no leader to take the order.";
+    refusal REFUSE_ORDER_BUSY: "The leader is still busy with another order.";
+    refusal REFUSE_ORDER_UNCOMMITTED ("dissertation §4.1"): "The previous change is not committed yet.";
+    refusal REFUSE_ORDER_JOINT ("§6"): "The configuration is still joint.";
+    refusal REFUSE_ORDER_NOT_JOINT: "The configuration is not joint.";
+    refusal REFUSE_ORDER_MEMBER: "{node} is already a member.";
+    refusal REFUSE_ORDER_NOT_MEMBER: "{node} is not a member.";
+    refusal REFUSE_ORDER_NOT_VOTER: "{node} is not a voter.";
+    refusal REFUSE_ORDER_NOT_LEARNER: "{node} is not a learner.";
+    refusal REFUSE_ORDER_LAST_VOTER: "Without {node}, no voter would remain.";
+    refusal REFUSE_ORDER_LEADS: "{node} is already the leader.";
+    refusal REFUSE_ORDER_NOT_LEADER: "{node} is not the leader.";
+    refusal REFUSE_ORDER_NOTHING_APPLIED: "{node} has applied no new entry.";
     // Membership changes.
     notable CHANGE_WAITS ("dissertation §4.1"): "{node} has to commit an entry of its own term before it changes the configuration.";
     notable PROMOTION_WAITS ("dissertation §4.2.1"): "{node} checks that {node} has caught up before it gives it a vote.";
@@ -147,8 +147,8 @@ rules! {
     notable IGNORE_AS_SPARE: "{node} is not a member, and does not answer {node}.";
     client CLIENT_READ_REFUSED: "{node}'s read is refused by {node}.";
     fault STAY_OUT: "{node} has lost its disk, and takes no part until it has been removed and added again.";
-    notable REFUSE_ORDER_UNHEALTHY: "The cluster is unhealthy: not every voter has been connected for the last 5 s.";
-    notable REFUSE_ORDER_QUORUM: "Too few voters have been connected for the last 5 s to do without {node}.";
-    notable REFUSE_ORDER_BEHIND: "{node} has less than nine tenths of the leader's log.";
-    notable REFUSE_ORDER_SECOND_LEARNER: "The cluster has a learner already.";
+    refusal REFUSE_ORDER_UNHEALTHY: "The cluster is unhealthy: not every voter has been connected for the last 5 s.";
+    refusal REFUSE_ORDER_QUORUM: "Too few voters have been connected for the last 5 s to do without {node}.";
+    refusal REFUSE_ORDER_BEHIND: "{node} has less than nine tenths of the leader's log.";
+    refusal REFUSE_ORDER_SECOND_LEARNER: "The cluster has a learner already.";
 }

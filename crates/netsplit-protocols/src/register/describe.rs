@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_sim::describe::state_facts::{ServerFacts, SideFacts};
 use netsplit_sim::describe::{
-    About, Answer, Ask, BadSetting, Describe, Images, MessageView, NodeView, Paper, Question, Replicas,
-    Settings, SideView, Subject, Window,
+    About, Answer, Ask, BadSetting, Describe, Facts, Images, MessageView, NodeView, Paper, Question,
+    Replicas, Settings, SideView, Subject, Window,
 };
 use netsplit_sim::history::Function;
 use netsplit_sim::id::{NodeId, Topology};
@@ -13,15 +14,26 @@ use netsplit_sim::world::World;
 use netsplit_words::say;
 
 use super::about::ABOUT;
+use super::about::role;
 use super::client::Client;
 use super::config::{Config, Design};
 use super::message::Message;
+use super::message::kind;
 use super::server::Server;
 use super::{Register, questions, views};
+use crate::kit::shown::{counted_side, servers_among};
 
 impl Describe for Register {
     fn about() -> &'static About {
         &ABOUT
+    }
+
+    /// A coordinator gathers a majority, as a candidate does.
+    fn facts(_config: &Config, _about: &About) -> Facts {
+        Facts::default()
+            .with_leaders([role::PRIMARY])
+            .with_candidates([role::COORDINATOR])
+            .with_requests([kind::FORWARD, kind::CLIENT_REQUEST])
     }
 
     fn supports(config: &Config, function: Function) -> bool {
@@ -30,10 +42,6 @@ impl Describe for Register {
 
     fn papers() -> &'static [Paper] {
         crate::papers::REGISTER
-    }
-
-    fn only_value(_config: &Config, _server: &Server, disk: &Self::Disk) -> Option<String> {
-        views::server::only_value(disk)
     }
 
     fn most_requests() -> Option<u32> {
@@ -54,8 +62,30 @@ impl Describe for Register {
         views::server::view(config, server, disk)
     }
 
+    fn server_facts(
+        config: &Config,
+        _: NodeId,
+        up: Option<&Server>,
+        disk: &Self::Disk,
+        _: &NodeView,
+    ) -> ServerFacts {
+        ServerFacts {
+            brief_badge: views::server::brief_badge(config, disk),
+            only_value: up.and_then(|_| views::server::only_value(disk)),
+            ..ServerFacts::default()
+        }
+    }
+
     fn role(config: &Config, server: Option<&Server>) -> u16 {
         views::server::role(config, server)
+    }
+
+    fn side(config: &Config, topology: Topology, members: &BTreeSet<NodeId>) -> SideView {
+        side(config, topology, members).into()
+    }
+
+    fn side_facts(world: &World<Self>, members: &BTreeSet<NodeId>) -> SideFacts {
+        side(world.config(), world.topology(), members)
     }
 
     fn client(_config: &Config, _id: NodeId, client: &Client) -> NodeView {
@@ -64,24 +94,6 @@ impl Describe for Register {
 
     fn message(message: &Message) -> MessageView {
         views::message::view(message)
-    }
-
-    /// The designs differ precisely in what a side can do.
-    fn side(config: &Config, topology: Topology, members: &BTreeSet<NodeId>) -> SideView {
-        let mut inside = members.iter().filter(|id| !id.is_client());
-        let has_first = inside.clone().any(|id| id.index() == 0);
-        let (count, servers) = (inside.by_ref().count() as u32, u32::from(topology.servers));
-        let (able, verb) = match config.design {
-            Design::Cp if count >= config.majority() => (true, say!("can read and write")),
-            Design::Cp => (false, say!("cannot read or write")),
-            Design::Ap if count == servers => (true, say!("answer")),
-            Design::Ap => (count > 0, say!("answer, may be stale")),
-            Design::Ca if count == servers => (true, say!("can read and write")),
-            Design::Ca if config.failover => (count > 0, say!("continue alone, with their own primary")),
-            Design::Ca if has_first => (false, say!("the primary waits for all backups")),
-            Design::Ca => (false, say!("cannot reach the primary")),
-        };
-        SideView { text: say!("{count} of {servers}: {verb}", count, servers, verb), able }
     }
 
     fn replicas(world: &World<Self>) -> Replicas {
@@ -99,4 +111,21 @@ impl Describe for Register {
     fn answer(world: &World<Self>, run: &dyn Run, ask: Ask) -> Answer {
         questions::answer(world, run, ask)
     }
+}
+
+/// The designs differ precisely in what a side can do.
+fn side(config: &Config, topology: Topology, members: &BTreeSet<NodeId>) -> SideFacts {
+    let has_first = members.contains(&NodeId::server(0));
+    let (count, servers) = (servers_among(members), u32::from(topology.servers));
+    let (able, ability) = match config.design {
+        Design::Cp if count >= config.majority() => (true, say!("can read and write")),
+        Design::Cp => (false, say!("cannot read or write")),
+        Design::Ap if count == servers => (true, say!("answer")),
+        Design::Ap => (count > 0, say!("answer, may be stale")),
+        Design::Ca if count == servers => (true, say!("can read and write")),
+        Design::Ca if config.failover => (count > 0, say!("continue alone, with their own primary")),
+        Design::Ca if has_first => (false, say!("the primary waits for all backups")),
+        Design::Ca => (false, say!("cannot reach the primary")),
+    };
+    counted_side(count, topology, ability, able)
 }

@@ -71,6 +71,8 @@ use netsplit_sim::protocol::Protocol;
 
 use crate::kit::boots::boots;
 
+#[expect(deprecated)]
+pub use crate::compat::{Office, Told};
 pub use client::{Client, LastResponse, Pending};
 pub use config::{Config, Design, Flaws};
 pub use coordination::{Coordination, Phase};
@@ -81,10 +83,6 @@ pub use properties::RegisterProperties;
 pub use server::Server;
 pub use state::{Counter, Kind, Numbered, OrSet, Reading, Stamped, State, Tagged, Tally};
 pub use types::{OpId, Place, Serial, Stamp, Tag, View};
-
-/// The old name of [`ReplicaRole`].
-#[deprecated(note = "renamed to `ReplicaRole`")]
-pub type Office = ReplicaRole;
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
@@ -99,10 +97,6 @@ impl Protocol for Register {
 }
 
 boots!(Register, watched by RegisterProperties);
-
-/// The old name of [`LastResponse`].
-#[deprecated(note = "renamed to `LastResponse`")]
-pub type Told = LastResponse;
 
 /// The old name of [`VersionInfo`]. A re-export, because a type alias cannot be used to import variants.
 pub use VersionInfo as Seen;

@@ -1,12 +1,14 @@
 //! The description of a script: the items common to all scripts, and those that its source code declares.
 
 use netsplit_script::Names;
+use netsplit_script::property::Expected;
 use netsplit_sim::describe::{
     Mark, MessageKind, Param, ParamKind, Property, Role, Rule, Shape, TimerKind, Tone, Weight,
 };
 use netsplit_words::word;
 
 use super::{Config, Scripted, known, text_of};
+use crate::compat::ScriptRole;
 use crate::kit::prelude::*;
 
 /// Runs while a client waits.
@@ -41,6 +43,8 @@ pub(super) const NO_MISTAKE: Property = Property {
     section: "",
 };
 
+/// The position of [`REQUEST`] among the kinds of message.
+const REQUEST_KIND: u8 = 0;
 const REQUEST: MessageKind =
     MessageKind { name: word!("client request"), short: word!("request"), letter: 'w', tone: Tone::Client };
 const ANSWER: MessageKind =
@@ -150,6 +154,21 @@ pub(super) fn describe(names: &Names) -> &'static Description {
     Box::leak(Box::new(Description { about, fields }))
 }
 
+/// What that description means. A script's own roles and properties follow the one that every script has.
+pub(super) fn facts(names: &Names) -> Facts {
+    let roles = |kind| {
+        let all = (CLIENT + 1..).zip(&names.roles);
+        all.filter(move |(_, name)| ScriptRole::named(name) == kind).map(|(role, _)| role)
+    };
+    let liveness = (1..).zip(&names.properties).filter(|(_, it)| it.expected == Expected::Eventually);
+    Facts::default()
+        .with_leaders(roles(ScriptRole::Leader))
+        .with_candidates(roles(ScriptRole::Candidate))
+        .with_liars(roles(ScriptRole::Liar))
+        .with_requests([REQUEST_KIND])
+        .with_liveness(liveness.map(|(property, _)| property))
+}
+
 fn list<T>(items: impl Iterator<Item = T>) -> &'static [T] {
     Box::leak(items.collect())
 }
@@ -171,18 +190,14 @@ fn message(place: usize, name: &str, letters: &mut String) -> MessageKind {
 
 /// Leader-like and candidate-like roles look the same as in other protocols.
 fn role(name: &str, letters: &mut String) -> Role {
-    const IN_CHARGE: [&str; 7] =
-        ["leader", "commander", "coordinator", "primary", "head", "holder", "elected"];
-    const STRIVING: [&str; 5] = ["candidate", "asking", "waiting", "voting", "prepared"];
-    const AGREED: [&str; 4] = ["committed", "done", "knows", "informed"];
-    let (tone, shape) = match name {
-        _ if IN_CHARGE.contains(&name) => (Tone::Lead, Shape::Hexagon),
-        _ if STRIVING.contains(&name) => (Tone::Contend, Shape::Diamond),
-        _ if AGREED.contains(&name) => (Tone::Assent, Shape::Circle),
-        _ => (Tone::Plain, Shape::Circle),
+    let kind = ScriptRole::named(name);
+    let (tone, shape) = match kind {
+        ScriptRole::Leader => (Tone::Lead, Shape::Hexagon),
+        ScriptRole::Candidate => (Tone::Contend, Shape::Diamond),
+        ScriptRole::Agreed => (Tone::Assent, Shape::Circle),
+        ScriptRole::Liar | ScriptRole::Other => (Tone::Plain, Shape::Circle),
     };
-    let is_liar = matches!(name, "traitor" | "liar");
-    let letter = if is_liar { Role::LIAR } else { letter(name, letters).to_ascii_uppercase() };
+    let letter = if kind == ScriptRole::Liar { '!' } else { letter(name, letters).to_ascii_uppercase() };
     Role { name: kept(&spaced(name)), letter, tone, shape }
 }
 

@@ -36,6 +36,10 @@ impl Describe for Scripted {
         &config.described.about
     }
 
+    fn facts(config: &Config, _about: &About) -> Facts {
+        super::about::facts(config.script.names())
+    }
+
     fn configure(settings: &Settings, _topology: Topology) -> Result<Config, BadSetting> {
         Config::of(settings)
     }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use netsplit_sim::context::guest::{Contains, Guest};
 use netsplit_sim::context::{ClientContext, Effects, ServerContext};
-use netsplit_sim::describe::{BadSetting, Describe, Images, NodeView, ParamValue, Tone, Window};
+use netsplit_sim::describe::{BadSetting, Describe, Images, NodeView, ParamValue, Window};
 use netsplit_sim::encode::Encode;
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::history::{Outcome, Value};
@@ -23,7 +23,7 @@ use super::instance::Instance;
 use super::message::{Message, Request, Status};
 use super::{Context, Services, purpose};
 use crate::quorum_replication::QuorumReplication;
-use crate::raft::Raft;
+use crate::raft::{self, Raft};
 
 /// The clients that one caller may run. Their addresses must stay below those of the kernel's users.
 const CLIENTS: u16 = 160;
@@ -34,6 +34,8 @@ pub(super) trait Hosted: Describe {
     const NEEDS_SERVER: bool;
     /// Its parameters that differ from the defaults in a cluster of this size.
     fn params(replicas: u64) -> Vec<(&'static str, ParamValue)>;
+    /// The map's role for a server that has this one in its cluster.
+    fn role_in_map(own: u16) -> u16;
     fn configs(wiring: &Wiring) -> Option<&Configs<Self>>;
     fn guests(instance: &mut Instance) -> &mut Guests<Self::Server, Self::Client>;
     fn server_in(instance: &Instance) -> Option<&Self::Server>;
@@ -48,12 +50,16 @@ pub(super) trait Hosted: Describe {
 }
 
 macro_rules! hosted {
-    ($protocol:ident, $field:ident, $message:path, $task:path, needs_server: $needs:literal, $params:expr) => {
+    ($protocol:ident, $field:ident, $message:path, $task:path, needs_server: $needs:literal, $params:expr, $role:expr) => {
         impl Hosted for $protocol {
             const NEEDS_SERVER: bool = $needs;
 
             fn params(replicas: u64) -> Vec<(&'static str, ParamValue)> {
                 $params(replicas)
+            }
+
+            fn role_in_map(own: u16) -> u16 {
+                $role(own)
             }
 
             fn configs(wiring: &Wiring) -> Option<&Configs<Self>> {
@@ -87,8 +93,16 @@ macro_rules! hosted {
     };
 }
 
-hosted!(Raft, raft, Message::Raft, Task::RaftTimer, needs_server: false, |_| Vec::new());
-hosted!(QuorumReplication, quorum, Message::Quorum, Task::QuorumTimer, needs_server: true, majorities);
+hosted!(Raft, raft, Message::Raft, Task::RaftTimer, needs_server: false, |_| Vec::new(), role_of_raft);
+hosted!(QuorumReplication, quorum, Message::Quorum, Task::QuorumTimer, needs_server: true, majorities, |_| role::REPLICA);
+
+fn role_of_raft(own: u16) -> u16 {
+    match own {
+        raft::role::LEADER => role::LEADER,
+        raft::role::CANDIDATE | raft::role::PRE_CANDIDATE => role::CANDIDATE,
+        _ => role::FOLLOWER,
+    }
+}
 
 fn majorities(replicas: u64) -> Vec<(&'static str, ParamValue)> {
     let (all, majority) = (ParamValue::Number(replicas), ParamValue::Number(replicas / 2 + 1));
@@ -301,12 +315,7 @@ impl Instance {
     fn after_server<Q: Hosted>(&mut self, guest: &Guest<'_, Q>, effects: Effects<Q>, ctx: &mut Context<'_>) {
         self.carry_out(guest.me, ctx.me, effects, ctx);
         let own_role = Q::role(guest.configs.everybody(), Q::guests(self).server.as_deref());
-        let role = match Q::about().roles[usize::from(own_role)].tone {
-            _ if Q::NEEDS_SERVER => role::REPLICA,
-            Tone::Lead => role::LEADER,
-            Tone::Contend => role::CANDIDATE,
-            _ => role::FOLLOWER,
-        };
+        let role = Q::role_in_map(own_role);
         if std::mem::replace(&mut self.role, role) != role && role == role::LEADER {
             ctx.note(Note::new(ELECTED, [node(ctx.me)]));
         }

@@ -6,8 +6,9 @@ use std::rc::Rc;
 
 use netsplit_map::{Kind, Part};
 use netsplit_sim::describe::graph::{Activity, Graph, RequestTrace, Sample, Usage};
+use netsplit_sim::describe::state_facts::ServerFacts;
 use netsplit_sim::describe::{
-    About, BadSetting, Describe, Field, Images, MessageView, NodeView, Settings, SideView, Window,
+    About, BadSetting, Describe, Facts, Field, Images, MessageView, NodeView, Settings, SideView, Window,
     shown_value,
 };
 use netsplit_sim::id::{NodeId, Topology};
@@ -18,7 +19,7 @@ use netsplit_sim::time::SimTime;
 use netsplit_sim::world::World;
 use netsplit_words::{say, word};
 
-use super::about::{ABOUT, WITH_FRESH_READS, role};
+use super::about::{ABOUT, WITH_FRESH_READS, kind, role};
 use super::breaker::State;
 use super::config::Config;
 use super::disk::Disk;
@@ -37,6 +38,13 @@ impl Describe for Services {
 
     fn about_of(config: &Config) -> &'static About {
         if config.expects_fresh_reads() { &WITH_FRESH_READS } else { &ABOUT }
+    }
+
+    fn facts(_config: &Config, _about: &About) -> Facts {
+        Facts::default()
+            .with_leaders([role::PRIMARY, role::LEADER])
+            .with_candidates([role::CANDIDATE])
+            .with_requests([kind::READ, kind::WRITE])
     }
 
     fn most_requests() -> Option<u32> {
@@ -68,6 +76,11 @@ impl Describe for Services {
             ..NodeView::default()
         };
         NodeView { role: Self::role(config, up), ..guest.unwrap_or_else(own) }
+    }
+
+    /// A map shows neither logs nor badges.
+    fn server_facts(_: &Config, _: NodeId, _: Option<&Instance>, _: &Disk, _: &NodeView) -> ServerFacts {
+        ServerFacts::default()
     }
 
     fn role(_config: &Config, server: Option<&Instance>) -> u16 {

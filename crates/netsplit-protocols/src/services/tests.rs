@@ -136,7 +136,7 @@ fn a_trace_shows_each_attempt_and_the_work_that_nobody_waited_for() {
     let mut system =
         calling(r#", "timeout": "100ms", "retries": 1, "backoff": "50ms""#, &service("b", "300ms", ""));
     assert_eq!(system.ask(Operation::write(2, 7)), (Outcome::Info, 6 + 10 + 100 + 50 + 100));
-    let traces = system.wait(1_000).0.traces(1..=1);
+    let traces = system.wait(1_000).0.map().unwrap().traces(1..=1);
     let millis = |time: SimTime| time.0 / 1_000_000;
     let spans = traces[0].spans.iter().map(|span| {
         (
@@ -286,7 +286,7 @@ fn a_change_of_settings_takes_effect_at_once_and_survives_a_crash() {
     assert_eq!(system.apply(Intervention::Order(n(1), OrderName(0))).ask(READ).1, 16);
     system.apply(Intervention::Crash(n(1), CrashKind::LoseUnsynced)).apply(Intervention::Restart(n(1)));
     assert_eq!(system.ask(READ).1, 16);
-    assert_eq!(system.0.graph().unwrap().changes, ["a: time 10ms"]);
+    assert_eq!(system.0.map().unwrap().graph().changes, ["a: time 10ms"]);
 }
 
 /// Every kind of part, and every mechanism of a call.
@@ -385,6 +385,10 @@ fn a_map_with_more_clients_than_servers_has_an_activity_for_each_edge() {
     let users = |name| format!(r#"{{"name": "{name}", "kind": "users", "calls": ["a"]}}"#);
     let mut system = System::new(&[service("a", "1ms", ""), users("b"), users("c")].join(","));
     system.ask(READ);
-    let has_flow: Vec<_> = system.0.activity().edges.iter().map(|edge| edge.rate > 0.0).collect();
-    assert_eq!((has_flow, system.0.series(NodeId::client(2))), (vec![true, false, false], Vec::new()));
+    let has_flow: Vec<_> =
+        system.0.map().unwrap().activity().edges.iter().map(|edge| edge.rate > 0.0).collect();
+    assert_eq!(
+        (has_flow, system.0.map().unwrap().series(NodeId::client(2))),
+        (vec![true, false, false], Vec::new())
+    );
 }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_checkers::model::Model;
 use netsplit_protocols::script;
+use netsplit_sim::compat::conventions;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::{NodeId, Step};
@@ -135,12 +136,25 @@ pub fn sentence_in_story(run: &dyn Run, note: &Note) -> String {
     if quotes_script { run.about().sentence_with_numbers(note) } else { run.about().sentence(note) }
 }
 
+/// The nodes that a note is about. A script may also name them in a text of its own.
+#[doc(hidden)]
+pub fn nodes_of(run: &dyn Run, note: &Note) -> Vec<NodeId> {
+    if is_script(run) {
+        conventions::nodes_in(&run.about().sentence(note))
+    } else {
+        run.about().nodes_of(note)
+    }
+}
+
+/// Whether a note is a line that a script has printed.
+#[doc(hidden)]
+pub fn is_printed(run: &dyn Run, note: &Note) -> bool {
+    is_script(run) && note.rule == script::PRINT_RULE
+}
+
 /// The lines that servers printed in this step, as sentences.
 pub fn printed(run: &dyn Run, step: Step) -> Vec<String> {
-    let notes = run
-        .notes(step)
-        .iter()
-        .filter(|note| run.about().name == script::NAME && note.rule == script::PRINT_RULE);
+    let notes = run.notes(step).iter().filter(|note| is_printed(run, note));
     notes.map(|note| run.about().sentence(note)).collect()
 }
 

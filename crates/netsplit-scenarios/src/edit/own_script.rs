@@ -5,7 +5,6 @@ use netsplit_words::word;
 
 use super::code;
 use crate::document::{Scenario, limits};
-use crate::gallery;
 
 /// The title that a script gives itself in its leading comment.
 pub fn title(text: &str) -> String {
@@ -35,7 +34,7 @@ fn description(scenario: &Scenario, original: &Scenario) -> Option<(String, Stri
         return None;
     }
     // The starter's summary is about its three lines; other summaries still fit after a small experiment.
-    let is_starter = gallery::find(code::NEW).is_some_and(|item| item.title == original.title);
+    let is_starter = original.is_from(code::NEW);
     let is_outdated = summary(&text) != summary(&before) || (is_starter && text != before);
     Some((
         if title(&text) == title(&before) { original.title.clone() } else { title(&text) },
@@ -45,8 +44,7 @@ fn description(scenario: &Scenario, original: &Scenario) -> Option<(String, Stri
 
 /// Whether the author of a document chose its title. Its summary may then be an assignment, which must stay.
 fn has_authored_title(scenario: &Scenario, text: &str) -> bool {
-    let is_from_gallery = gallery::gallery().iter().any(|item| item.title == scenario.title);
-    !(is_from_gallery || scenario.title.is_empty() || scenario.title == title(text))
+    !(scenario.origin().is_some() || scenario.title.is_empty() || scenario.title == title(text))
 }
 
 fn clipped(text: &str, most: usize) -> String {

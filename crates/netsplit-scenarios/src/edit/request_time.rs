@@ -2,16 +2,12 @@
 
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::capacity::{Capacity, ServiceTime};
-use netsplit_sim::describe::Tone;
 use netsplit_sim::latency::Delay;
 use netsplit_sim::limits;
 use netsplit_sim::time::SimDuration;
 
 use crate::document::run_record::RunRecord;
 use crate::registry;
-
-/// The letter of replies to clients, which have the same tone as requests.
-const REPLY: char = '↵';
 
 impl RunRecord {
     /// Gives clients' requests this service time at every server, and all other messages none. Workers and queues
@@ -38,10 +34,7 @@ impl RunRecord {
 
     /// The kinds of message that carry a client's request, also from one server to another.
     fn request_kinds(&self) -> Vec<u8> {
-        let messages = registry::about_in(&self.scenario).map_or(&[][..], |about| about.messages);
-        let numbered = (0..=u8::MAX).zip(messages);
-        let requests = numbered.filter(|(_, kind)| kind.tone == Tone::Client && kind.letter != REPLY);
-        requests.map(|(number, _)| number).collect()
+        registry::description_in(&self.scenario).map(|it| it.facts.requests().to_vec()).unwrap_or_default()
     }
 }
 

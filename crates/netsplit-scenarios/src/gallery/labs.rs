@@ -70,12 +70,11 @@ pub fn is_superseded(path: &str) -> bool {
 }
 
 impl Lab {
-    /// The lab that a scenario names, if that is one for its protocol. Superseded labs name none, and go by their title.
+    /// The lab that a scenario names, if that is one for its protocol. Superseded labs name none.
     pub fn of(scenario: &Scenario) -> Option<Self> {
         let lab = LABS.into_iter().find(|lab| lab.paths[0].split('/').next() == Some(&scenario.protocol))?;
-        let mut superseded = lab.superseded.iter().filter_map(|path| gallery::find(path));
         let is_named = scenario.extension().lab.is_some_and(|name| name.eq_ignore_ascii_case(lab.name));
-        (is_named || superseded.any(|item| item.title == scenario.title)).then_some(lab)
+        (is_named || lab.superseded.iter().any(|path| scenario.is_from(path))).then_some(lab)
     }
 
     fn scenario(self, is_real: bool) -> Option<Scenario> {
@@ -136,8 +135,8 @@ impl Lab {
 
     /// The lab's own scenario that has the same design as this one. `None` if this one has a title of its own.
     pub fn with_design_of(self, scenario: &Scenario) -> Option<RunRecord> {
-        let has_title = |path: &&str| gallery::find(path).is_some_and(|item| item.title == scenario.title);
-        let paths = [self.paths, self.superseded].into_iter().find(|paths| paths.iter().any(has_title))?;
+        let origin = scenario.origin()?.path;
+        let paths = [self.paths, self.superseded].into_iter().find(|paths| paths.contains(&origin))?;
         let mut records = paths.iter().filter_map(|path| gallery::find(path)?.record().ok());
         records.find(|record| record.scenario.params.get("design") == scenario.params.get("design"))
     }

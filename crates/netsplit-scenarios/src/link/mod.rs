@@ -188,11 +188,8 @@ pub fn share_pair(
 
 /// The gallery scenario that matches this record, and the record's seed if it differs.
 fn gallery_name(record: &RunRecord) -> Option<(Source, Option<u64>)> {
-    // Compare titles first: parsing every gallery document would add milliseconds to each share.
-    let alike = gallery::gallery().iter().filter(|item| item.title == record.scenario.title);
-    let mut revisions =
-        alike.flat_map(|item| (1..=item.revision).rev().map(move |revision| (item, revision)));
-    revisions.find_map(|(item, revision)| {
+    let item = record.scenario.origin()?;
+    (1..=item.revision).rev().find_map(|revision| {
         let mut original: RunRecord = item.record_at(revision)?.ok()?;
         let seed = record.scenario.seed;
         let other_seed = (seed != original.scenario.seed).then_some(seed);

@@ -38,7 +38,7 @@ pub fn cut_short(run: &dyn Run) -> Option<String> {
 
 fn of_order(run: &dyn Run, order: &GivenOrder) -> Option<String> {
     let (at, reason) = (run.script()[order.entry].at, order.state.reason(run.about()));
-    let name = run.graph().and_then(|graph| graph.name(order.subject).map(|name| name.to_string()));
+    let name = run.map().and_then(|map| map.graph().name(order.subject).map(|name| name.to_string()));
     let server = name.unwrap_or_else(|| order.subject.to_string());
     let clause = match order.state {
         OrderState::Done => return None,

@@ -25,6 +25,7 @@ use std::ops::Range;
 
 use netsplit_sim::availability::Availability;
 use netsplit_sim::describe::graph::Graph;
+use netsplit_sim::describe::graph::MapRun;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::load::Load;
 use netsplit_sim::run::Run;
@@ -145,7 +146,7 @@ pub struct Measurements {
 impl Measurements {
     /// Measures a run at its cursor.
     pub fn of(run: &dyn Run) -> Self {
-        let (usage, in_flight) = (run.usage(), run.requests_in_flight());
+        let (usage, in_flight) = (run.map().map(MapRun::usage).unwrap_or_default(), run.requests_in_flight());
         let load = |id: NodeId| run.load(id).or_else(|| Load::of_usage(usage.get(usize::from(id.index()))?));
         Self {
             telemetry: run.telemetry(),

@@ -6,6 +6,7 @@ mod preset;
 mod validate;
 
 use netsplit_sim::bounded::{list, whole};
+use netsplit_sim::describe::About;
 use netsplit_sim::describe::Settings;
 use netsplit_sim::execution::Refused;
 use netsplit_sim::latency::Delay;
@@ -45,6 +46,16 @@ pub fn open_read(record: &RunRecord) -> Result<Box<dyn Run>, OpenError> {
 pub fn open_unwatched(record: &RunRecord) -> Result<Box<dyn Run>, OpenError> {
     let (protocol, settings) = checked(record)?;
     start(record, (protocol, settings.unwatched()))
+}
+
+/// Starts the run with other colours, letters or sentences, to verify that they do not affect it.
+#[doc(hidden)]
+pub fn open_restyled(
+    record: &RunRecord,
+    restyle: fn(&'static About) -> &'static About,
+) -> Result<Box<dyn Run>, OpenError> {
+    let (protocol, settings) = checked(record)?;
+    start(record, (protocol, settings.with_restyle(restyle)))
 }
 
 fn start(

@@ -26,7 +26,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_checkers::model::Model;
 use netsplit_parts::{AnyPart, LazyPart};
-use netsplit_sim::describe::{About, BadSetting, Describe, Settings};
+use netsplit_sim::describe::{About, BadSetting, Describe, Facts, Settings};
 use netsplit_sim::execution::Refused;
 use netsplit_sim::extension::Embedded;
 use netsplit_sim::id::Topology;
@@ -89,7 +89,7 @@ pub(crate) struct Registered {
     /// The protocol's description.
     pub(crate) about: fn() -> &'static About,
     /// Its description for these settings, if they are consistent and valid for this topology.
-    pub(crate) about_with: fn(&Settings, Topology) -> Result<&'static About, BadSetting>,
+    pub(crate) about_with: fn(&Settings, Topology) -> Result<Description, BadSetting>,
     /// The model of the object stored under each key, used to check client histories.
     pub(crate) model: fn(&Settings) -> Model,
     /// Boots a run.
@@ -100,6 +100,12 @@ pub(crate) struct Registered {
     pub(crate) outline: Option<ReadOutline>,
     /// The gallery's documents that load with this protocol.
     pub(crate) documents: &'static [&'static str],
+}
+
+/// A protocol's description for some settings, and what it means.
+pub(crate) struct Description {
+    pub(crate) about: &'static About,
+    pub(crate) facts: Facts,
 }
 
 /// Functions that read scripts. Calling them directly would link the classics and the interpreter into the
@@ -153,8 +159,10 @@ pub(crate) type ReadOutline = fn(&Embedded) -> Result<Outline, String>;
 
 pub(crate) type Boot = fn(Setup, &Settings, Vec<Scheduled>) -> Result<Box<dyn Run>, Refused>;
 
-fn about_with<P: Describe>(settings: &Settings, topology: Topology) -> Result<&'static About, BadSetting> {
-    P::configure(settings, topology).map(|config| P::about_of(&config))
+fn about_with<P: Describe>(settings: &Settings, topology: Topology) -> Result<Description, BadSetting> {
+    let config = P::configure(settings, topology)?;
+    let about = P::about_of(&config);
+    Ok(Description { about, facts: P::facts(&config, about) })
 }
 
 fn line(name: &str) -> Option<&'static Line> {
@@ -183,6 +191,11 @@ pub(crate) fn part(name: &str) -> Option<&'static dyn AnyPart> {
 
 /// The description of a scenario's protocol, given the scenario's parameters.
 pub(crate) fn about_in(scenario: &Scenario) -> Option<&'static About> {
+    Some(description_in(scenario)?.about)
+}
+
+/// The same with its facts.
+pub(crate) fn description_in(scenario: &Scenario) -> Option<Description> {
     let protocol = find(&scenario.protocol)?;
     let mut settings = (protocol.about)().settings(&scenario.params, &scenario.flaws).ok()?;
     settings.extend(scenario.extension());

@@ -1,10 +1,29 @@
 //! A system that is a graph of named groups of nodes, what flows through it, and the traces of its requests.
 
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+
 use serde::{Deserialize, Serialize};
 
 use crate::history::{Moment, Operation};
-use crate::id::NodeId;
+use crate::id::{MessageId, NodeId};
 use crate::time::{SimDuration, SimTime};
+
+/// A run of a service map, at its cursor.
+pub trait MapRun {
+    /// The system's structure.
+    fn graph(&self) -> Rc<Graph>;
+    /// What goes on in that graph.
+    fn activity(&self) -> Activity;
+    /// What each server has done so far.
+    fn usage(&self) -> Vec<Usage>;
+    /// A server's load in each of the last whole seconds, at most 60 and oldest first.
+    fn series(&self, server: NodeId) -> Vec<Sample>;
+    /// The traces of the requests with these numbers, as far as their events are retained. It reads all those events.
+    fn traces(&self, requests: RangeInclusive<u32>) -> Vec<RequestTrace>;
+    /// The number of the request that an in-flight message belongs to.
+    fn request_of(&self, id: MessageId) -> Option<u32>;
+}
 
 /// The structure of a system whose nodes have names and talk along edges. It is constant during a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -1,6 +1,5 @@
 //! Who belongs to a cluster whose members can change, and what an operator can order.
 
-use super::Rule;
 use crate::id::{NodeId, OrderName};
 
 /// The latest configuration of a cluster. Each list is in order.
@@ -20,12 +19,4 @@ pub struct Membership {
     pub roles_without_vote: &'static [u16],
     /// The orders that suit each server's place in the configuration.
     pub orders: Vec<(NodeId, OrderName)>,
-}
-
-impl Rule {
-    /// Whether its sentence is the reason why an order is not carried out.
-    #[doc(hidden)]
-    pub fn refuses_order(&self) -> bool {
-        self.name.starts_with("refuse-order")
-    }
 }

@@ -4,6 +4,7 @@
 #[doc(hidden)]
 pub mod display;
 mod event_sentences;
+mod facts;
 #[doc(hidden)]
 pub mod graph;
 #[doc(hidden)]
@@ -13,6 +14,8 @@ mod question;
 mod sentence;
 mod settings;
 mod shown;
+#[doc(hidden)]
+pub mod state_facts;
 mod text;
 mod translated;
 
@@ -23,7 +26,9 @@ use std::rc::Rc;
 use netsplit_words::word;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
+use self::state_facts::{ServerFacts, SideFacts};
 use crate::bounded::one_of;
+use crate::compat::conventions;
 use crate::history::Function;
 use crate::id::{MessageId, NodeId, OrderName, Topology};
 use crate::note::Note;
@@ -34,6 +39,9 @@ use crate::time::SimTime;
 use crate::transitions::Transitions;
 use crate::world::World;
 
+#[expect(deprecated)]
+pub use crate::compat::Part;
+pub use facts::Facts;
 #[doc(hidden)]
 pub use netsplit_words::{argument, names_what_it_gets, takes_nothing};
 pub use paper::Paper;
@@ -119,12 +127,6 @@ impl About {
         departures: || &[],
         intolerable: &[],
     };
-
-    /// Whether clients can [delete](crate::history::Operation::delete). A protocol says so with a property about it.
-    #[doc(hidden)]
-    pub fn has_deletes(&self) -> bool {
-        self.properties.iter().any(|property| property.name == "deletes-stay")
-    }
 }
 
 /// An assumption that an intervention can break.
@@ -179,13 +181,6 @@ pub struct Role {
     pub tone: Tone,
     /// Outline.
     pub shape: Shape,
-}
-
-impl Role {
-    /// The letter of a role that does not follow the protocol. The stage highlights servers with this letter,
-    /// and puts it on their lies.
-    #[doc(hidden)]
-    pub const LIAR: char = '!';
 }
 
 /// A kind of message.
@@ -384,6 +379,11 @@ pub trait Describe: Protocol {
     fn about_of(_config: &Self::Config) -> &'static About {
         Self::about()
     }
+    /// What that description means. The default goes by colours, letters and names: for example, a role with
+    /// [`Tone::Lead`] leads.
+    fn facts(_config: &Self::Config, about: &About) -> Facts {
+        conventions::facts(about)
+    }
     /// Whether it has this operation with these parameters. If not, "no" to a compare-and-set is a refusal.
     #[doc(hidden)]
     fn supports(config: &Self::Config, function: Function) -> bool {
@@ -425,6 +425,17 @@ pub trait Describe: Protocol {
         disk: Images<'_, Self>,
         window: Window,
     ) -> NodeView;
+    /// What the texts of that view mean.
+    #[doc(hidden)]
+    fn server_facts(
+        _config: &Self::Config,
+        id: NodeId,
+        _server: Option<&Self::Server>,
+        _disk: &Self::Disk,
+        view: &NodeView,
+    ) -> ServerFacts {
+        conventions::server_facts(id, view)
+    }
     /// The index of a server's role in [`About::roles`]. `server` is `None` while it is crashed.
     fn role(config: &Self::Config, server: Option<&Self::Server>) -> u16;
     /// The view of a client.
@@ -442,10 +453,10 @@ pub trait Describe: Protocol {
     }
     /// Describes what these servers can do without the others.
     fn side(config: &Self::Config, topology: Topology, members: &BTreeSet<NodeId>) -> SideView;
-    /// The same, for a protocol in which it depends on the servers' state.
+    /// The same in parts, and given the servers' state.
     #[doc(hidden)]
-    fn side_in(world: &World<Self>, members: &BTreeSet<NodeId>) -> SideView {
-        Self::side(world.config(), world.topology(), members)
+    fn side_facts(world: &World<Self>, members: &BTreeSet<NodeId>) -> SideFacts {
+        conventions::side_facts(Self::side(world.config(), world.topology(), members))
     }
     /// The latest configuration, if orders can change it.
     #[doc(hidden)]
@@ -503,11 +514,6 @@ pub trait Describe: Protocol {
     fn usage(_world: &World<Self>, _now: SimTime) -> Vec<graph::Usage> {
         Vec::new()
     }
-    /// `x=A`, if that says all that a server stores.
-    #[doc(hidden)]
-    fn only_value(_config: &Self::Config, _server: &Self::Server, _disk: &Self::Disk) -> Option<String> {
-        None
-    }
     /// A server's load in each of the last whole seconds before `now`, oldest first.
     #[doc(hidden)]
     fn series(_world: &World<Self>, _now: SimTime, _id: NodeId) -> Vec<graph::Sample> {
@@ -548,7 +554,3 @@ impl<P: Protocol> Clone for Images<'_, P> {
 }
 
 impl<P: Protocol> Copy for Images<'_, P> {}
-
-/// The old name of [`Phrase`].
-#[deprecated(note = "renamed to `Phrase`")]
-pub type Part = Phrase;

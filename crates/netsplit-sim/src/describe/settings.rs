@@ -65,6 +65,7 @@ type Values = Vec<(&'static str, ParamValue)>;
 
 /// Validated parameters with all defaults filled in, and the enabled flaws.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(unpredictable_function_pointer_comparisons, reason = "only tests set the function")]
 pub struct Settings {
     values: Values,
     flaws: Vec<&'static str>,
@@ -73,6 +74,7 @@ pub struct Settings {
     pub(crate) extension: Extension,
     /// Whether a run checks its properties.
     pub(crate) is_watched: bool,
+    restyle: Option<fn(&'static About) -> &'static About>,
 }
 
 /// The reason why settings were rejected.
@@ -139,6 +141,7 @@ impl About {
             own: BTreeMap::new(),
             extension: Extension::default(),
             is_watched: true,
+            restyle: None,
         })
     }
 
@@ -252,6 +255,16 @@ impl Settings {
         Self { is_watched: false, ..self }
     }
 
+    /// Gives the run another description of the same roles, messages and rules, which must not affect it.
+    #[doc(hidden)]
+    pub fn with_restyle(self, restyle: fn(&'static About) -> &'static About) -> Self {
+        Self { restyle: Some(restyle), ..self }
+    }
+
+    pub(crate) fn restyled(&self, about: &'static About) -> &'static About {
+        self.restyle.map_or(about, |restyle| restyle(about))
+    }
+
     /// The value of a duration or count parameter. The protocol must have declared it with that type.
     pub fn number(&self, name: &str) -> u64 {
         match self.value(name) {
@@ -284,6 +297,7 @@ impl Settings {
             own: BTreeMap::new(),
             extension: Extension::default(),
             is_watched: self.is_watched,
+            restyle: self.restyle,
         };
         self.own.iter().map(move |(id, values)| (*id, whole(values)))
     }

@@ -119,12 +119,6 @@ pub struct LogCell {
     pub durable: bool,
 }
 
-impl LogCell {
-    /// The label of a cell that stands for all entries up to its index, which a snapshot has replaced.
-    #[doc(hidden)]
-    pub const SNAPSHOT: &'static str = "«";
-}
-
 /// A position in a log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogMark {

@@ -20,6 +20,16 @@ impl About {
     pub fn sentence_with_numbers(&self, note: &Note) -> String {
         render(&self.rules[usize::from(note.rule)].sentence.replace("value}", "plain}"), &note.args)
     }
+
+    /// The nodes that a note is about: the values of its rule's `{node}` placeholders.
+    #[doc(hidden)]
+    pub fn nodes_of(&self, note: &Note) -> Vec<NodeId> {
+        let forms = self.rules[usize::from(note.rule)].sentence.split('{').skip(1);
+        let forms = forms.filter_map(|rest| Some(rest.split_once('}')?.0));
+        let placeholders = forms.enumerate().map(|(next, form)| placed(form).unwrap_or((next, form)));
+        let nodes = placeholders.filter(|(_, form)| *form == "node");
+        nodes.filter_map(|(place, _)| Some(NodeId::from_raw(*note.args.get(place)? as u16))).collect()
+    }
 }
 
 /// Encodes a history value as a note's argument, for `{value}`.

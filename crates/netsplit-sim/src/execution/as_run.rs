@@ -1,15 +1,15 @@
 //! An execution as `dyn Run`.
 
 use std::collections::BTreeSet;
-use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use crate::clock::LocalTime;
 use crate::describe::display::{Annotations, Plot, Presentation};
-use crate::describe::graph::{Activity, Graph, RequestTrace, Sample, Usage};
+use crate::describe::graph::MapRun;
 use crate::describe::membership::Membership;
+use crate::describe::state_facts::{ServerFacts, SideFacts};
 use crate::describe::{
-    About, Answer, Ask, Describe, Images, MessageView, NodeView, Paper, Question, Replicas, SideView,
+    About, Answer, Ask, Describe, Facts, Images, MessageView, NodeView, Paper, Question, Replicas, SideView,
     Subject, TimerView, Violation, Window,
 };
 use crate::encode::Digest;
@@ -33,6 +33,10 @@ use super::Execution;
 impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
     fn about(&self) -> &'static About {
         self.timeline.about.spoken()
+    }
+
+    fn facts(&self) -> Rc<Facts> {
+        Rc::clone(&self.timeline.facts)
     }
 
     fn papers(&self) -> &'static [Paper] {
@@ -185,37 +189,12 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
         self.observed().watch.as_ref().map(|watch| watch.plot(self.now())).unwrap_or_default()
     }
 
-    fn graph(&self) -> Option<Rc<Graph>> {
-        P::graph(self.world().config())
-    }
-
-    fn activity(&self) -> Activity {
-        P::activity(self.world(), self.now())
-    }
-
-    fn usage(&self) -> Vec<Usage> {
-        self.timeline.here.past_usage.added_to(P::usage(self.world(), self.now()))
+    fn map(&self) -> Option<&dyn MapRun> {
+        P::graph(self.world().config()).map(|_| self as &dyn MapRun)
     }
 
     fn reconnects_to(&self, client: NodeId) -> Option<NodeId> {
         self.kernel().reconnected(client, SimTime(self.now().0 + 1))
-    }
-
-    fn only_value(&self, server: NodeId) -> Option<String> {
-        let world = self.world();
-        P::only_value(world.config_of(server), world.server(server)?, world.disk(server))
-    }
-
-    fn series(&self, server: NodeId) -> Vec<Sample> {
-        P::series(self.world(), self.now(), server)
-    }
-
-    fn traces(&self, requests: RangeInclusive<u32>) -> Vec<RequestTrace> {
-        P::traces(self, requests)
-    }
-
-    fn request_of(&self, id: MessageId) -> Option<u32> {
-        P::request_of(self.world().message(id)?)
     }
 
     fn notes(&self, step: Step) -> &[Note] {
@@ -303,6 +282,11 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
         P::server(self.world().config_of(id), id, self.world().server(id), disk, window)
     }
 
+    fn server_facts(&self, server: NodeId, view: &NodeView) -> ServerFacts {
+        let world = self.world();
+        P::server_facts(world.config_of(server), server, world.server(server), world.disk(server), view)
+    }
+
     fn changed_at(&self, id: NodeId) -> Step {
         self.world().changed_at(id)
     }
@@ -353,7 +337,11 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
     }
 
     fn side(&self, members: &BTreeSet<NodeId>) -> SideView {
-        P::side_in(self.world(), members)
+        self.side_facts(members).into()
+    }
+
+    fn side_facts(&self, members: &BTreeSet<NodeId>) -> SideFacts {
+        P::side_facts(self.world(), members)
     }
 
     fn membership(&self) -> Option<Membership> {

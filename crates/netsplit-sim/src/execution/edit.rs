@@ -1,5 +1,7 @@
 //! Intervening in a run, and editing its fault schedule.
 
+use std::rc::Rc;
+
 use crate::event::StepReport;
 use crate::history::Moment;
 use crate::id::{Step, Topology};
@@ -55,7 +57,7 @@ impl Timeline {
     fn reboot(&mut self, script: Vec<Scheduled>) {
         let mut report = StepReport::default();
         let world = self.here.world.reboot(initial(&script), &mut report);
-        *self = Self::new(world, report, script, self.limits);
+        *self = Self::new(world, self.about, Rc::clone(&self.facts), report, script, self.limits);
     }
 
     /// The rank for an intervention made now: the number of events so far at this instant, but never less

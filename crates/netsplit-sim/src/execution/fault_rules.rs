@@ -100,7 +100,7 @@ impl Timeline {
     fn leader(&self) -> NodeId {
         let world = self.here.kernel();
         let servers = world.topology().servers().map(|id| (id, world.status(id), self.log.roles(id)));
-        leader::among(self.about, self.here.step(), servers)
+        leader::among(&self.facts, self.here.step(), servers)
     }
 }
 

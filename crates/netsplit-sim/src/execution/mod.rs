@@ -9,8 +9,9 @@
 //! | intervening and editing | `edit.rs` |
 //! | faults that repeat or follow the leader | `fault_rules.rs` |
 //! | the log | `log/` |
-//! | the `dyn Run` interface | `as_run.rs` |
+//! | the interfaces `dyn Run` and `dyn MapRun` | `as_run.rs`, `as_map.rs` |
 
+mod as_map;
 mod as_run;
 mod edit;
 mod fault_rules;
@@ -25,7 +26,7 @@ use std::marker::PhantomData;
 use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::rc::Rc;
 
-use crate::describe::{BadSetting, Describe, Settings};
+use crate::describe::{About, BadSetting, Describe, Settings};
 use crate::event::StepReport;
 use crate::history::Function;
 use crate::id::Topology;
@@ -59,7 +60,8 @@ pub fn boot<P: Describe, O: Properties<P>>(
     script: Vec<Scheduled>,
 ) -> Result<Box<dyn Run>, Refused> {
     let configs = configure(settings, setup.topology())?;
-    Ok(Execution::<P, O>::start(setup, configs, script, settings.is_watched)?.boxed())
+    let about = settings.restyled(P::about_of(configs.everybody()));
+    Ok(Execution::<P, O>::start(setup, configs, script, about, settings.is_watched)?.boxed())
 }
 
 /// Converts validated settings into the shared parameters and the per-server overrides.
@@ -91,20 +93,24 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
 
     /// Like `new`, but servers may have different parameters.
     pub fn with(setup: Setup, configs: Configs<P>, script: Vec<Scheduled>) -> Result<Self, BadIntervention> {
-        Self::start(setup, configs, script, true)
+        let about = P::about_of(configs.everybody());
+        Self::start(setup, configs, script, about, true)
     }
 
     fn start(
         setup: Setup,
         configs: Configs<P>,
         script: Vec<Scheduled>,
+        about: &'static About,
         is_watched: bool,
     ) -> Result<Self, BadIntervention> {
         let script = edit::checked(script, setup.topology())?;
+        let facts = Rc::new(P::facts(configs.everybody(), about));
         let mut report = StepReport::default();
         let world = World::boot(setup, Rc::new(configs), edit::initial(&script), &mut report);
         let world = Observed::<P, O>::boxed(world, is_watched);
-        Ok(Self { timeline: Timeline::new(world, report, script, Limits::default()), observed: PhantomData })
+        let timeline = Timeline::new(world, about, facts, report, script, Limits::default());
+        Ok(Self { timeline, observed: PhantomData })
     }
 
     /// Erases the protocol type.

@@ -3,7 +3,7 @@
 use std::any::Any;
 
 use crate::describe::graph::Usage;
-use crate::describe::{About, Describe, Violation};
+use crate::describe::{Describe, Violation};
 use crate::event::StepReport;
 use crate::footprint::Footprint;
 use crate::id::NodeId;
@@ -25,7 +25,6 @@ pub(super) struct Observed<P: Describe, O> {
 pub(super) trait AnyWorld: Any {
     fn kernel(&self) -> &Kernel;
     fn kernel_mut(&mut self) -> &mut Kernel;
-    fn about(&self) -> &'static About;
     fn role(&self, server: NodeId) -> u16;
     /// Checks the properties after the boot.
     fn check_start(&mut self, found: &mut Vec<Violation>);
@@ -67,10 +66,6 @@ impl<P: Describe, O: Properties<P>> AnyWorld for Observed<P, O> {
 
     fn kernel_mut(&mut self) -> &mut Kernel {
         self.world.kernel_mut()
-    }
-
-    fn about(&self) -> &'static About {
-        P::about_of(self.world.config())
     }
 
     #[inline]

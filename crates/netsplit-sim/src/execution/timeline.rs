@@ -1,6 +1,8 @@
 //! The cursor of a run: merges events with the fault schedule, checks and logs each step, and seeks.
 
-use crate::describe::{About, Violation};
+use std::rc::Rc;
+
+use crate::describe::{About, Facts, Violation};
 use crate::event::{Event, EventKind, StepReport};
 use crate::history::Moment;
 use crate::id::{NodeId, Step};
@@ -21,6 +23,7 @@ use super::past_usage::PastUsage;
 #[derive(Clone)]
 pub(super) struct Timeline {
     pub(super) about: &'static About,
+    pub(super) facts: Rc<Facts>,
     /// The state at the cursor.
     pub(super) here: State,
     /// Never before the last step, never after `until`.
@@ -45,13 +48,15 @@ impl Timeline {
     /// Starts at a world that has just booted, with the report of that boot.
     pub(super) fn new(
         mut world: Box<dyn AnyWorld>,
+        about: &'static About,
+        facts: Rc<Facts>,
         report: StepReport,
         script: Vec<Scheduled>,
         limits: Limits,
     ) -> Self {
         let mut found = Vec::new();
         world.check_start(&mut found);
-        let (about, topology) = (world.about(), world.kernel().topology());
+        let topology = world.kernel().topology();
         let mut log = Log::new(about, topology, &report, limits.log_bytes, world.kernel().setup().until);
         log.record_violations(Moment::default(), None, &found);
         for id in topology.servers() {
@@ -64,6 +69,7 @@ impl Timeline {
         let keyframes = Keyframes::new(&here, &limits);
         Self {
             about,
+            facts,
             strikes: Strikes::new(&here.kernel().extension().faults, here.kernel().setup().until),
             here,
             cursor: SimTime::ZERO,
@@ -217,7 +223,7 @@ impl Timeline {
             self.here.past_usage.keep(id, crash, usage);
         }
         if let (&Intervention::Order(subject, name), Some(server)) = (&line.what, touched) {
-            let state = OrderState::first(self.about, &self.report);
+            let state = OrderState::first(self.about, &self.facts, &self.report);
             let since = Moment { step: self.here.step(), time: at };
             self.here.orders.add(GivenOrder { entry: index as usize, name, subject, server, state, since });
         }

@@ -89,7 +89,7 @@ pub struct Telemetry {
     /// Those at which a fault started.
     fault_starts: Arc<Vec<SimTime>>,
     /// For each group: the gap since its last answer, and how many of its requests are in flight.
-    open: Vec<(Group, (Gap, u32))>,
+    pub(crate) open: Vec<(Group, (Gap, u32))>,
     first_answer: Option<SimTime>,
     load_stopped: Option<SimTime>,
     pub(crate) tracker: Tracker,
@@ -125,12 +125,6 @@ impl Telemetry {
     pub fn belongs_at(&self, arrived: SimTime) -> SimTime {
         let later = self.fault_starts.partition_point(|start| *start < arrived);
         self.fault_starts.get(later).copied().unwrap_or(arrived)
-    }
-
-    /// Each group that has had a request, with the gap since its last answer.
-    #[deprecated(note = "use the measure `outage`, which also considers failed requests")]
-    pub fn open_gaps(&self) -> impl Iterator<Item = (Group, Gap)> {
-        self.open.iter().map(|(group, (gap, _))| (*group, *gap))
     }
 
     /// The time of the run's first answer.

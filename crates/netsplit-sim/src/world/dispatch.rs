@@ -53,7 +53,7 @@ impl Kernel {
             }
         }
         if self.is_out_of_memory() {
-            return Err(Stopped::Livelock { at, limit: 0 });
+            return Err(Stopped::out_of_memory(at));
         }
         self.advance(at);
         self.events_now = events_now;

@@ -3,18 +3,18 @@
 use std::f64::consts::TAU;
 
 use crate::geometry::Point;
-use crate::stage::board::Board;
 use crate::stage::layout::Sizes;
 use crate::stage::node_labels::Label;
 use crate::stage::node_picture::{Answer, ClientPicture};
 use crate::stage::words_place::LINE;
-use crate::svg::path_data as svg;
-use crate::tokens;
 
 use super::Content;
 use super::node::{arc, baseline};
 use super::words::words;
 use crate::svg::element::element;
+
+#[expect(deprecated)]
+pub use crate::compat::drawing::operation;
 
 /// The client's outline and name.
 pub fn face(picture: &ClientPicture, sizes: &Sizes) -> Vec<Content> {
@@ -86,21 +86,7 @@ pub fn results(label: &Label) -> Content {
     Content::List(lines.collect())
 }
 
-/// The client's last operation and its status, in one line below it. The label is kept inside the board.
-#[deprecated(note = "`picture` draws a whole stage, with labels that avoid each other")]
-pub fn operation(picture: &ClientPicture, sizes: &Sizes, board: &Board) -> Content {
-    if picture.answer == Answer::Idle {
-        return Content::Nothing;
-    }
-    let x = svg::nudge(
-        board.to_px(picture.at).x,
-        svg::text_width(&picture.operation, tokens::LABEL),
-        board.element.width,
-    );
-    result(&picture.operation, picture.answer, false, Point::new(x, sizes.client + 19.0))
-}
-
-fn result(text: &str, answer: Answer, stands_out: bool, at: Point) -> Content {
+pub(crate) fn result(text: &str, answer: Answer, stands_out: bool, at: Point) -> Content {
     let class = match answer {
         Answer::Idle => None,
         Answer::Pending => Some("is-pending"),

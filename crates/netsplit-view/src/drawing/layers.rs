@@ -12,11 +12,12 @@ use crate::stage::board::Board;
 use crate::stage::held_values::HeldValues;
 use crate::stage::link_picture::LinkPicture;
 use crate::stage::node_labels::NodeLabels;
-use crate::stage::node_picture::{TimerArc, timeout_arc};
+use crate::stage::node_picture::{NodeFacts, TimerArc, timeout_arc};
 use crate::stage::overlap::Overlap;
 use crate::stage::scene::Scene;
 use crate::stage::voters::Voters;
 use crate::stage::wall_lines::{WallLines, wall_lines};
+use crate::stage::wall_picture::SideLabel;
 use crate::stage::{self, StagePicture, display, graph, wall_form};
 use crate::svg::element::element;
 
@@ -47,6 +48,10 @@ pub enum Layer<'stage> {
 pub struct StageContent {
     /// Nodes, links and walls.
     pub picture: Rc<StagePicture>,
+    /// What each side of the walls can do.
+    pub sides: Vec<SideLabel>,
+    /// By server.
+    facts: Vec<NodeFacts>,
     /// The places of servers' data and clients' results.
     pub labels: NodeLabels,
     /// The servers that are in reserve.
@@ -86,7 +91,7 @@ impl StageContent {
         board: &Board,
         selected: Option<NodeId>,
     ) -> Self {
-        let mut picture = stage::stage(run, scene);
+        let (mut picture, facts) = stage::stage_with_facts(run, scene);
         let overlap = Overlap::of(run, scenario);
         overlap.label(&mut picture);
         let (lines, annotations) = display::drawing(run, scene, board, selected)
@@ -103,6 +108,8 @@ impl StageContent {
         Self {
             link_notes: element!("g", "aria-hidden" = "true").with(notes.collect()).into(),
             voters_key: labels.voters_key.map_or(Content::Nothing, |corner| voters.key(corner)),
+            sides: SideLabel::all(run, &picture.sides),
+            facts,
             labels,
             values: HeldValues::of(run),
             timeouts: picture.clients.iter().filter_map(|it| Some((it.id, timeout_arc(run, it)?))).collect(),
@@ -116,6 +123,11 @@ impl StageContent {
             annotations,
             queues: Content::List(load::queues(run, &scene.layout, board)),
         }
+    }
+
+    /// The facts of one of the picture's servers.
+    pub fn facts(&self, server: NodeId) -> &NodeFacts {
+        &self.facts[usize::from(server.index())]
     }
 
     /// For a thumbnail, which has no room for text.

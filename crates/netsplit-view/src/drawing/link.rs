@@ -7,6 +7,9 @@ use crate::svg::path_data as svg;
 use super::Content;
 use crate::svg::element::element;
 
+#[expect(deprecated)]
+pub use crate::compat::drawing::note;
+
 /// The classes for the link's faults.
 pub const fn state(picture: &LinkPicture) -> [Option<&'static str>; 2] {
     let cut = match (picture.forward.cut, picture.backward.cut) {
@@ -34,16 +37,7 @@ pub fn line(picture: &LinkPicture, a: Point, b: Point) -> Vec<Content> {
     vec![line.into(), arrow(0.36), arrow(0.64)]
 }
 
-/// The link's label, placed short of the middle because all diagonals of a ring cross there.
-#[deprecated(note = "`picture` draws a whole stage, with labels that avoid each other")]
-pub fn note(picture: &LinkPicture, a: Point, b: Point) -> Content {
-    if picture.label.is_empty() {
-        return Content::Nothing;
-    }
-    note_at(picture, a.towards(b, 0.4) - Point::new(0.0, 9.0))
-}
-
 /// The link's label, centred on a point.
-pub(super) fn note_at(picture: &LinkPicture, at: Point) -> Content {
+pub(crate) fn note_at(picture: &LinkPicture, at: Point) -> Content {
     element!("text", "class" = "link-note", "x" = at.x, "y" = at.y + 4.0).words(picture.label.clone()).into()
 }

@@ -7,13 +7,15 @@ use netsplit_words::say;
 
 use crate::geometry::Point;
 use crate::stage::layout::Sizes;
-use crate::stage::node_picture::NodePicture;
+use crate::stage::node_picture::{NodeFacts, NodePicture, has_small_name};
 use crate::svg::outline::{self, BODY};
 use crate::svg::path_data as svg;
 
 use super::{Content, Element};
-use crate::stage::node_picture::has_small_name;
 use crate::svg::element::element;
+
+#[expect(deprecated)]
+pub use crate::compat::drawing::{face, round};
 
 /// The class for the server's status.
 pub const fn state(status: Status) -> Option<&'static str> {
@@ -24,14 +26,9 @@ pub const fn state(status: Status) -> Option<&'static str> {
     }
 }
 
-/// The class for a server that does not follow the protocol.
-#[doc(hidden)]
-pub const fn liar(picture: &NodePicture) -> Option<&'static str> {
-    if picture.role.is_liar() { Some("is-liar") } else { None }
-}
-
 /// The server's outline and name.
-pub fn face(picture: &NodePicture, sizes: &Sizes) -> Vec<Content> {
+#[doc(hidden)]
+pub fn outline_and_name(picture: &NodePicture, facts: &NodeFacts, sizes: &Sizes) -> Vec<Content> {
     // The scale is written as an integer number of thousandths.
     let scale = ((sizes.node / BODY * 1_000.0).round() as i64).to_string();
     let body = element!(
@@ -40,7 +37,7 @@ pub fn face(picture: &NodePicture, sizes: &Sizes) -> Vec<Content> {
         "d" = outline::of(picture.role.shape),
         "transform" = ["scale(", &scale, "e-3)"].concat(),
     );
-    let y = line_baseline(0, captions(picture, sizes).count(), sizes);
+    let y = line_baseline(0, captions(picture, facts, sizes).count(), sizes);
     let small = has_small_name(&picture.name, sizes.node).then_some("is-small");
     let name = element!("text", "class" = [Some("node-name"), small], "y" = y);
     vec![body.into(), name.words(picture.name.clone()).into()]
@@ -52,8 +49,12 @@ pub(super) fn baseline(sizes: &Sizes) -> f64 {
 }
 
 /// The lines below a server's name: its role, and its term or value.
-fn captions<'picture>(picture: &'picture NodePicture, sizes: &Sizes) -> impl Iterator<Item = &'picture str> {
-    [picture.role_word(sizes.node), picture.caption(sizes.node)].into_iter().flatten()
+fn captions<'a>(
+    picture: &'a NodePicture,
+    facts: &'a NodeFacts,
+    sizes: &Sizes,
+) -> impl Iterator<Item = &'a str> {
+    [facts.role_word(picture, sizes.node), facts.caption(picture, sizes.node)].into_iter().flatten()
 }
 
 /// The baseline of the name (line 0) or of one of the captions, which are centred together.
@@ -65,17 +66,25 @@ fn line_baseline(line: usize, captions: usize, sizes: &Sizes) -> f64 {
 
 /// Everything around the outline except the stored data. `left` is the fraction remaining on the server's
 /// timer; `door` is whether a wall has a door for the server.
-pub fn round(picture: &NodePicture, sizes: &Sizes, left: f64, door: bool) -> Vec<Content> {
+#[doc(hidden)]
+pub fn surroundings(
+    picture: &NodePicture,
+    facts: &NodeFacts,
+    sizes: &Sizes,
+    left: f64,
+    door: bool,
+) -> Vec<Content> {
     // Signs do not shrink with the outline, and must stay clear of the name.
     let reach = (sizes.node * 0.98).max(if sizes.is_tight() { 0.0 } else { 14.0 });
     let scale = if sizes.is_tight() { " scale(.6)" } else { "" };
     let at = |x: f64, y: f64| svg::translate(Point::new(x * reach, y * reach)) + scale;
-    let has_letter =
-        picture.status != Status::Crashed && !sizes.is_tight() && picture.role_word(sizes.node).is_none();
+    let has_letter = picture.status != Status::Crashed
+        && !sizes.is_tight()
+        && facts.role_word(picture, sizes.node).is_none();
     vec![
         picture.timer.map(|_| element!("circle", "class" = "node-ring", "r" = sizes.arc)).into(),
         picture.timer.map(|_| timer(picture, sizes.arc, left)).into(),
-        badges(picture, sizes),
+        badges(picture, facts, sizes),
         has_letter.then(|| letter(picture.role.letter, sizes.node, at(0.9, -0.98))).into(),
         status(picture.status, at(-0.9, -0.98)).into(),
         picture.clock.clone().map(|clock| sign(None, at(0.92, 0.92), clock, "M0-5V0L3.5 2")).into(),
@@ -104,15 +113,16 @@ fn timer(picture: &NodePicture, radius: f64, left: f64) -> Box<Element> {
     )
 }
 
-fn badges(picture: &NodePicture, sizes: &Sizes) -> Content {
-    let (count, large) = (captions(picture, sizes).count(), (sizes.node >= 40.0).then_some("is-large"));
+fn badges(picture: &NodePicture, facts: &NodeFacts, sizes: &Sizes) -> Content {
+    let (count, large) =
+        (captions(picture, facts, sizes).count(), (sizes.node >= 40.0).then_some("is-large"));
     let line = |(line, words): (usize, &str)| {
         let y = line_baseline(line, count, sizes);
         element!("text", "class" = [Some("node-badge"), large], "y" = y, "aria-hidden" = "true")
             .words(words.to_owned())
             .into()
     };
-    Content::List((1..).zip(captions(picture, sizes)).map(line).collect())
+    Content::List((1..).zip(captions(picture, facts, sizes)).map(line).collect())
 }
 
 fn letter(letter: char, size: f64, transform: String) -> Box<Element> {

@@ -1,50 +1,52 @@
 //! Draws a server's stored data as a few cells or rows next to it.
 
-use netsplit_sim::describe::LogCell;
+use netsplit_sim::describe::state_facts::EntryKind;
 use netsplit_words::say;
 
 use crate::geometry::Point;
 use crate::stage::node_labels::earlier_width;
-use crate::stage::node_picture::{CellPicture, StorePicture};
+use crate::stage::node_picture::{CellPicture, NodeFacts, StorePicture};
 use crate::svg::path_data as svg;
 
 use super::{Content, Element};
 use crate::svg::element::element;
+
+#[expect(deprecated)]
+pub use crate::compat::drawing::store;
 
 /// The part of a cell's width left as spacing between cells.
 const FRAME: f64 = 2.0;
 /// The padding between a condensed label and its frame.
 const PADDING: f64 = 3.0;
 
-/// Log cells or table rows, starting `top` below the centre of their server.
-pub fn store(picture: &StorePicture, top: f64, cell: f64) -> Content {
-    store_at(picture, Point::new(0.0, top), cell)
-}
-
-/// The same, with the middle of their upper edge at this offset from the centre.
+/// Log cells or table rows, with the middle of their upper edge at this offset from the centre of their server.
 #[doc(hidden)]
-pub fn store_at(picture: &StorePicture, top: Point, cell: f64) -> Content {
+pub fn store_at(picture: &StorePicture, facts: &NodeFacts, top: Point, cell: f64) -> Content {
     match picture {
         StorePicture::Nothing => Content::Nothing,
-        StorePicture::Log { earlier, cells } => log(*earlier, cells, top, cell).into(),
+        StorePicture::Log { earlier, cells } => log(*earlier, cells, facts, top, cell).into(),
         StorePicture::Rows { rows, more } => table(rows, *more, top).into(),
     }
 }
 
-fn log(earlier: u64, cells: &[CellPicture], top: Point, step: f64) -> Box<Element> {
+fn log(earlier: u64, cells: &[CellPicture], facts: &NodeFacts, top: Point, step: f64) -> Box<Element> {
     let left = top.x + (earlier_width(earlier) - cells.len() as f64 * step) / 2.0;
     let more = (earlier > 0).then(|| {
         element!("text", "class" = "log-more", "x" = "-4", "y" = "13.5")
             .words(["+", &earlier.to_string()].concat())
     });
     let cells =
-        cells.iter().enumerate().map(|(place, cell)| log_cell(cell, place as f64 * step, step).into());
+        cells.iter().enumerate().map(|(place, cell)| log_cell(cell, facts, place as f64 * step, step).into());
     element!("g", "class" = "store", "transform" = svg::translate(Point::new(left, top.y)))
         .with(vec![more.into(), Content::List(cells.collect())])
 }
 
-fn log_cell(cell: &CellPicture, x: f64, step: f64) -> Box<Element> {
-    let (label, fit) = fitted(&cell.label, step);
+fn log_cell(cell: &CellPicture, facts: &NodeFacts, x: f64, step: f64) -> Box<Element> {
+    let kind = facts.entries.iter().find(|(index, _)| *index == cell.index).map(|(_, kind)| kind);
+    let (label, fit) = match kind {
+        Some(EntryKind::Read { .. }) => (word_for_read(step).to_owned(), Fit::Condensed),
+        _ => fitted(&cell.label, step),
+    };
     let open = if cell.settled { None } else { Some("is-open") };
     let volatile = if cell.durable { None } else { Some("is-volatile") };
     let height = (step * 0.8).clamp(14.0, 20.0);
@@ -61,7 +63,7 @@ fn log_cell(cell: &CellPicture, x: f64, step: f64) -> Box<Element> {
     )
     .with(vec![Content::Words(label.into()), epoch.into()]);
     let class =
-        [Some("log-cell"), open, volatile, (cell.label == LogCell::SNAPSHOT).then_some("is-snapshot")];
+        [Some("log-cell"), open, volatile, (kind == Some(&EntryKind::Snapshot)).then_some("is-snapshot")];
     element!("g", "class" = class, "transform" = svg::translate(Point::new(x, 0.0)))
         .with(vec![element!("title").words(cell.title.clone()).into(), frame.into(), words.into()])
         .keyed(cell.index)
@@ -76,6 +78,10 @@ enum Fit {
     Condensed,
 }
 
+fn word_for_read(width: f64) -> &'static str {
+    if width - FRAME >= 18.0 { say!("read") } else { say!("rd") }
+}
+
 /// The part of a label that a cell of this width shows, and how it fits. The title has the full text.
 fn fitted(label: &str, width: f64) -> (String, Fit) {
     const LETTER: f64 = 7.0;
@@ -84,10 +90,6 @@ fn fitted(label: &str, width: f64) -> (String, Fit) {
     const EPOCH: f64 = 5.0;
     const CAPITAL: f64 = 10.0;
     let (room, length) = (width - FRAME, label.chars().count() as f64);
-    // Protocols label a read `?x`, which stored expectations quote.
-    if matches!(label.as_bytes(), [b'?', b'a'..=b'z', ..]) {
-        return (if room >= 18.0 { say!("read") } else { say!("rd") }.to_owned(), Fit::Condensed);
-    }
     // A truncated number would be read as a different number, unless it is marked as such.
     if label.len() > 1 && length * DIGIT > room && label.chars().all(|one| one.is_ascii_digit() || one == '…')
     {
@@ -118,7 +120,7 @@ fn table(rows: &[String], more: u64, top: Point) -> Box<Element> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Fit, fitted};
+    use super::{Fit, fitted, word_for_read};
 
     const LABELS: [&str; 5] = ["7", "17", "175", "…74", "noop"];
 
@@ -130,7 +132,7 @@ mod tests {
 
     #[test]
     fn a_read_is_a_word() {
-        assert_eq!([24.0, 16.0].map(|width| fitted("?x", width).0), ["read", "rd"]);
+        assert_eq!([24.0, 16.0].map(word_for_read), ["read", "rd"]);
     }
 
     #[test]

@@ -3,16 +3,17 @@
 use std::f64::consts::{FRAC_PI_4, SQRT_2};
 
 use crate::geometry::Point;
-use crate::stage::board::Board;
 use crate::stage::layout::StageSize;
 use crate::stage::wall_lines::WallLines;
-use crate::stage::wall_picture::SideText;
-use crate::stage::words_place::{LINE, WordsPlace, side_lines};
+use crate::stage::words_place::{LINE, PlacedSide, WordsPlace};
 use crate::svg::path_data as svg;
 
 use super::words::words;
 use super::{Content, Element};
 use crate::svg::element::element;
+
+#[expect(deprecated)]
+pub use crate::compat::drawing::side;
 
 /// The thickness of a wall between its edges.
 const BROAD: f64 = 14.4;
@@ -46,19 +47,19 @@ pub fn arrows(lines: &WallLines) -> Vec<Content> {
     lines.passing.iter().map(arrow).collect()
 }
 
-/// A label, centred on `at`, that describes what one side can still do.
-pub fn side(side: &SideText, at: Point, board: &Board) -> Box<Element> {
-    let unable = if side.able { None } else { Some("is-unable") };
-    let lines = side_lines(&side.text, board);
+/// A label that describes what one side can still do.
+pub(crate) fn placed_side(PlacedSide { lines, able, centre }: &PlacedSide) -> Box<Element> {
+    let unable = if *able { None } else { Some("is-unable") };
     // The middle of a line of text is above its baseline.
-    let first = at.y + 4.5 - LINE * (lines.len() - 1) as f64 / 2.0;
-    words([Some("stage-side"), unable], Point::new(at.x, first), &lines)
+    let first = centre.y + 4.5 - LINE * (lines.len() - 1) as f64 / 2.0;
+    let lines = Vec::from_iter(lines.iter().map(String::as_str));
+    words([Some("stage-side"), unable], Point::new(centre.x, first), &lines)
 }
 
 /// The labels of all sides that have found a place.
 #[doc(hidden)]
-pub fn sides(place: &WordsPlace<'_>, board: &Board) -> Vec<Content> {
-    place.side_labels.iter().map(|(text, at)| side(text, *at, board).into()).collect()
+pub fn sides(place: &WordsPlace<'_>) -> Vec<Content> {
+    place.side_labels.iter().map(|side| placed_side(side).into()).collect()
 }
 
 /// Short strokes at 45° across the visible part of the wall. An SVG pattern would need an id, and two images

@@ -1,7 +1,7 @@
 //! The marked positions of all logs as markers. What one server records about another's log, such as how far
 //! it matches, is drawn on that other log.
 
-use netsplit_sim::describe::{LogMark, Panel};
+use netsplit_sim::describe::state_facts::LogPosition;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
@@ -59,35 +59,22 @@ impl LogMarkers {
     pub fn of(run: &dyn Run) -> Self {
         let mut markers = Self::default();
         for id in run.topology().servers() {
-            for panel in run.node_in(id, LAST_ENTRY).panels {
-                let Panel::Log(log) = panel else { continue };
-                for mark in log.positions() {
-                    markers.add(id, mark);
-                }
+            for position in run.server_facts(id, &run.node_in(id, LAST_ENTRY)).positions {
+                markers.add(id, position);
             }
         }
         markers
     }
 
-    fn add(&mut self, by: NodeId, mark: &LogMark) {
-        let (name, peer) = split(&mark.label);
+    fn add(&mut self, by: NodeId, LogPosition { name, on, index }: LogPosition) {
         let kind = self.kinds.iter().position(|kind| kind.name == name).unwrap_or(self.kinds.len());
         if kind == self.kinds.len() {
-            self.kinds.push(MarkerKind { name, recorders: Vec::new() });
+            self.kinds.push(MarkerKind { name: name.into_owned(), recorders: Vec::new() });
         }
         let recorders = &mut self.kinds[kind].recorders;
-        if peer.is_some() && !recorders.contains(&by) {
+        if on != by && !recorders.contains(&by) {
             recorders.push(by);
         }
-        self.markers.push(Marker { on: peer.unwrap_or(by), by, index: mark.index, kind });
-    }
-}
-
-/// Splits `match n2` into its kind and the server that it is about. A translation may put the server anywhere.
-fn split(label: &str) -> (String, Option<NodeId>) {
-    let mut words = label.split(|letter: char| !letter.is_ascii_alphanumeric());
-    match words.find_map(|word| word.parse::<NodeId>().ok()) {
-        Some(peer) => (label.replace(&peer.to_string(), "").trim().to_owned(), Some(peer)),
-        None => (label.to_owned(), None),
+        self.markers.push(Marker { on, by, index, kind });
     }
 }

@@ -38,11 +38,13 @@ impl ClientGroup {
         }
     }
 
-    /// The label on the stage: `30/s, 4 in flight`, or `50 clients`.
-    pub(crate) fn label(&self) -> String {
+    /// The label on the stage: `30/s` and `4 in flight`, or `50 clients`.
+    pub(crate) fn lines(&self) -> Vec<String> {
         match &self.load {
-            Some((rate, count)) => say!("{rate}, {count} in flight", rate, count),
-            None => say!("{count, plural, one {# client} other {# clients}}", count = self.members.len()),
+            Some((rate, count)) => vec![rate.clone(), say!("{count} in flight", count)],
+            None => {
+                vec![say!("{count, plural, one {# client} other {# clients}}", count = self.members.len())]
+            }
         }
     }
 }

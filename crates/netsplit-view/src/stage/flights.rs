@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_sim::describe::{Role, Tone};
+use netsplit_sim::describe::Tone;
 use netsplit_sim::event::{Arrival, EventKind, Fate, Loss};
 use netsplit_sim::id::{Link, MessageId, WallId};
 use netsplit_sim::intervention::Intervention;
@@ -37,12 +37,6 @@ pub struct Dot {
 }
 
 impl Dot {
-    /// Whether the message is a lie. A lie is drawn in the colour of its liar.
-    #[doc(hidden)]
-    pub const fn is_lie(&self) -> bool {
-        self.letter == Role::LIAR
-    }
-
     /// The word that is drawn instead of the letter, on a roomy stage with few `dots`, while it covers no node and
     /// no other message.
     #[doc(hidden)]
@@ -335,7 +329,7 @@ fn blank(run: &dyn Run, id: MessageId, kind: u8, way: &FlightPath, along: f64) -
         at: way.at(along),
         heading: way.heading,
         tone: kind.map_or(Tone::Plain, |kind| kind.tone),
-        letter: if run.is_lie(id) { Role::LIAR } else { kind.map_or('?', |kind| kind.letter) },
+        letter: if run.is_lie(id) { '!' } else { kind.map_or('?', |kind| kind.letter) },
         fade: 1.0,
         look: if id.copy == 0 { DotLook::Plain } else { DotLook::Duplicate },
         count: 1,

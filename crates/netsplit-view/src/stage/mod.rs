@@ -36,13 +36,15 @@ pub mod wall_picture;
 pub mod words_place;
 
 use netsplit_sim::describe::{About, MessageKind, Role, Tone};
-use netsplit_sim::id::Step;
 use netsplit_sim::run::Run;
 
 use self::link_picture::LinkPicture;
-use self::node_picture::{ClientPicture, NodePicture};
+use self::node_picture::{ClientPicture, NodeFacts, NodePicture};
 use self::scene::Scene;
 use self::wall_picture::{SideText, WallPicture};
+
+#[expect(deprecated)]
+pub use crate::compat::stage::{legend_so_far, stage_after};
 
 /// The view model of the stage.
 #[derive(Clone, Debug, PartialEq)]
@@ -61,28 +63,24 @@ pub struct StagePicture {
 
 /// The stage of a run at its cursor.
 pub fn stage(run: &dyn Run, scene: &Scene) -> StagePicture {
+    stage_with_facts(run, scene).0
+}
+
+/// The same, with the facts of each server.
+pub(crate) fn stage_with_facts(run: &dyn Run, scene: &Scene) -> (StagePicture, Vec<NodeFacts>) {
     if let Some(picture) = graph::picture(run, scene) {
-        return picture;
+        let facts = vec![NodeFacts::default(); picture.nodes.len()];
+        return (picture, facts);
     }
-    let nodes = run.topology().servers().map(|id| node_picture::node(run, scene, id));
+    let servers = run.topology().servers();
+    let (nodes, facts) = servers.map(|id| node_picture::node_with_facts(run, scene, id)).unzip();
     let drawn = run.topology().clients().filter(|id| scene.layout.drawn_as(*id) == *id);
-    let clients = drawn.map(|id| node_picture::client(run, scene, id));
-    round(nodes.collect(), clients.collect(), run, scene)
-}
-
-/// The same as [`stage`].
-#[deprecated(note = "use `stage`")]
-pub fn stage_after(_before: &StagePicture, _from: Step, run: &dyn Run, scene: &Scene) -> StagePicture {
-    stage(run, scene)
-}
-
-/// Completes the stage around the given participants.
-fn round(nodes: Vec<NodePicture>, clients: Vec<ClientPicture>, run: &dyn Run, scene: &Scene) -> StagePicture {
+    let clients = drawn.map(|id| node_picture::client(run, scene, id)).collect();
     let links = link_picture::links(run, scene);
     let (walls, sides) = (wall_picture::walls(run, scene), wall_picture::sides(run, scene));
     let mut picture = StagePicture { nodes, clients, links, walls, sides };
     display::annotate(run, scene, &mut picture);
-    picture
+    (picture, facts)
 }
 
 /// One entry of the legend.
@@ -112,26 +110,10 @@ pub fn legend(about: &About) -> Vec<LegendItem> {
     about.roles.iter().map(role_item).chain(about.messages.iter().map(message_item)).collect()
 }
 
-/// The legend limited to what this run has used so far: server roles, and the message kinds sent in the known
-/// part of the run. It therefore grows but never flickers.
-#[deprecated(note = "use `legend`")]
-pub fn legend_so_far(run: &dyn Run) -> Vec<LegendItem> {
-    let mut unlettered: Vec<u16> = run.topology().clients().map(|id| run.node(id).role).collect();
-    // In a graph, a server in the first role shows no letter.
-    unlettered.extend(run.graph().map(|_| 0));
-    unlettered
-        .extend(run.membership().filter(|all| all.is_fixed).map_or(&[][..], |all| all.roles_without_vote));
-    let about = run.about();
-    let roles = (0_u16..).zip(about.roles).filter(|(number, _)| !unlettered.contains(number));
-    let messages = run.sent_by_kind().iter().zip(about.messages).filter(|(sent, _)| **sent > 0);
-    let roles = roles.map(|(_, role)| role_item(role));
-    roles.chain(messages.map(|(_, kind)| message_item(kind))).collect()
-}
-
-fn role_item(role: &Role) -> LegendItem {
+pub(crate) fn role_item(role: &Role) -> LegendItem {
     LegendItem { kind: LegendKind::Role, tone: role.tone, letter: role.letter, text: role.name }
 }
 
-fn message_item(kind: &MessageKind) -> LegendItem {
+pub(crate) fn message_item(kind: &MessageKind) -> LegendItem {
     LegendItem { kind: LegendKind::Message, tone: kind.tone, letter: kind.letter, text: kind.short }
 }

@@ -66,7 +66,7 @@ impl NodeLabels {
                 off_link.chain(FORMS[3..].iter().map(|form| (form, None)))
             {
                 space.avoided = avoided;
-                let lines = results::lines(run, client, detail);
+                let lines = results::lines(run, layout, client, detail);
                 // The usual size keeps a label in its place while its text changes.
                 let width =
                     lines.iter().map(|line| text_width(&line.text, tokens::LABEL)).fold(width, f64::max);
@@ -95,7 +95,7 @@ impl NodeLabels {
     }
 
     /// The labels of the servers alone.
-    pub(super) fn of_servers(
+    pub(crate) fn of_servers(
         picture: &StagePicture,
         board: &Board,
         sizes: Sizes,
@@ -168,7 +168,7 @@ fn details(board: &Board, clients: usize) -> &'static [(Detail, f64, f64)] {
 }
 
 /// The areas of region names, of a presentation's labels and figure, and of an embed's corner button.
-pub(super) fn reserved(layout: &Layout, board: &Board) -> Vec<Area> {
+pub(crate) fn reserved(layout: &Layout, board: &Board) -> Vec<Area> {
     let names =
         layout.regions().map(|_| Area { corner: board.origin, width: board.size.width, height: 30.0 });
     let others = layout.reserved().iter().map(|area| Area { corner: board.origin + area.corner, ..*area });

@@ -1,5 +1,6 @@
 //! The view model of a server or client on the stage.
 
+use netsplit_sim::describe::state_facts::{EntryKind, ServerFacts};
 use netsplit_sim::describe::{LogCell, LogPanel, NodeView, Panel, Role, Shape, Tone, Window};
 use netsplit_sim::history::OpRow;
 use netsplit_sim::id::{NodeId, Step};
@@ -46,25 +47,37 @@ pub struct NodePicture {
 const CAPTION_LETTER: f64 = 6.4;
 pub(super) const LEAST_WITH_CAPTION: f64 = 20.0;
 
-impl NodePicture {
-    /// The short caption under the name, for an outline of this radius. The part in parentheses is dropped if
-    /// the caption would be wider than the outline, and the whole caption if it would be illegible.
-    pub fn caption(&self, radius: f64) -> Option<&str> {
-        let words = match self.status_text {
-            "" if self.role.is_liar() => say!("liar"),
-            "" => self.badge.as_str(),
-            status => status,
+/// What the drawing of a server needs to know besides its [`NodePicture`].
+#[doc(hidden)]
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct NodeFacts {
+    pub(crate) is_liar: bool,
+    pub(crate) brief_badge: Option<String>,
+    /// The entries of its store that are not writes, by index.
+    pub(crate) entries: Vec<(u64, EntryKind)>,
+}
+
+impl NodeFacts {
+    /// The short caption under the name, for an outline of this radius; `None` if it would be illegible.
+    pub fn caption<'a>(&'a self, node: &'a NodePicture, radius: f64) -> Option<&'a str> {
+        let fits = node.badge.chars().count() as f64 * CAPTION_LETTER <= radius * 1.84;
+        let words = match node.status {
+            Status::Up if self.is_liar => say!("liar"),
+            Status::Up => self.brief_badge.as_deref().filter(|_| !fits).unwrap_or(&node.badge),
+            Status::Paused | Status::Crashed => node.status_text,
         };
-        let fits = words.chars().count() as f64 * CAPTION_LETTER <= radius * 1.84;
-        let words = if fits { words } else { words.split(" (").next().unwrap_or(words) };
         (radius >= LEAST_WITH_CAPTION && !words.is_empty()).then_some(words)
     }
 
     /// The role as a word, if it fits into an outline of this radius. Otherwise its letter stands for it.
-    #[doc(hidden)]
-    pub fn role_word(&self, radius: f64) -> Option<&'static str> {
-        let fits = radius >= 27.0 && self.role.name.chars().count() as f64 * CAPTION_LETTER <= radius * 1.9;
-        (fits && self.status != Status::Crashed && !self.role.is_liar()).then_some(self.role.name)
+    pub fn role_word(&self, node: &NodePicture, radius: f64) -> Option<&'static str> {
+        let fits = radius >= 27.0 && node.role.name.chars().count() as f64 * CAPTION_LETTER <= radius * 1.9;
+        (fits && node.status != Status::Crashed && !self.is_liar).then_some(node.role.name)
+    }
+
+    /// The class for a server that does not follow the protocol.
+    pub fn class(&self) -> Option<&'static str> {
+        self.is_liar.then_some("is-liar")
     }
 }
 
@@ -79,14 +92,6 @@ pub struct RolePicture {
     pub tone: Tone,
     /// Outline.
     pub shape: Shape,
-}
-
-impl RolePicture {
-    /// Whether a server in this role does not follow the protocol.
-    #[doc(hidden)]
-    pub const fn is_liar(&self) -> bool {
-        self.letter == Role::LIAR
-    }
 }
 
 /// A running timer: draw `left(now)` of a full circle.
@@ -186,6 +191,10 @@ pub enum Answer {
 
 /// The view model of a server at the run's cursor.
 pub fn node(run: &dyn Run, scene: &Scene, id: NodeId) -> NodePicture {
+    node_with_facts(run, scene, id).0
+}
+
+pub(super) fn node_with_facts(run: &dyn Run, scene: &Scene, id: NodeId) -> (NodePicture, NodeFacts) {
     // Describing entries is slow, and no more than these fit beside a server.
     let view = run.node_in(id, Window { width: 12, ..Window::END });
     let status = run.status(id);
@@ -194,11 +203,13 @@ pub fn node(run: &dyn Run, scene: &Scene, id: NodeId) -> NodePicture {
     let sizes = scene.layout.sizes(scene.size);
     // A single value stands inside the outline, where no wall can run through it.
     let has_room = !id.is_client() && status == Status::Up && sizes.node >= LEAST_WITH_CAPTION;
-    let (badge, store) = match has_room.then(|| run.only_value(id)).flatten() {
-        Some(value) => (value, StorePicture::Nothing),
-        None => (view.badge.clone(), store(&view, sizes)),
+    let ServerFacts { only_value, brief_badge, entries, .. } =
+        if id.is_client() { ServerFacts::default() } else { run.server_facts(id, &view) };
+    let (badge, brief_badge, store) = match only_value.filter(|_| has_room) {
+        Some(value) => (value, None, StorePicture::Nothing),
+        None => (view.badge.clone(), brief_badge, store(&view, sizes)),
     };
-    NodePicture {
+    let picture = NodePicture {
         id,
         name: id.to_string(),
         at: scene.layout.at(id),
@@ -210,7 +221,8 @@ pub fn node(run: &dyn Run, scene: &Scene, id: NodeId) -> NodePicture {
         role,
         clock,
         store,
-    }
+    };
+    (picture, NodeFacts { is_liar: run.facts().is_liar(view.role), brief_badge, entries })
 }
 
 /// The role of a participant.
@@ -290,10 +302,10 @@ fn store(view: &NodeView, sizes: Sizes) -> StorePicture {
 
 /// A server's data as one row with its name, for where it cannot stand beside the server. The longest form comes first.
 pub(super) fn named_rows(run: &dyn Run, node: &NodePicture) -> Vec<String> {
-    if run.only_value(node.id).is_some_and(|value| value == node.badge) {
+    let view = run.node_in(node.id, Window { width: 12, ..Window::END });
+    if run.server_facts(node.id, &view).only_value.is_some_and(|value| value == node.badge) {
         return Vec::new();
     }
-    let view = run.node_in(node.id, Window { width: 12, ..Window::END });
     let row = |items: &[String], before: &str, after: &str| {
         format!("{}: {before}{}{after}", node.name, items.join(" ").replace(", ", ","))
     };
@@ -375,7 +387,7 @@ pub fn client(run: &dyn Run, scene: &Scene, id: NodeId) -> ClientPicture {
     let view = run.node(id);
     let role = role(run, &view);
     if let Some(group) = ClientGroup::of(run, &scene.layout, id) {
-        let (name, at, operation) = (group.name(), scene.layout.at(id), group.label());
+        let (name, at, operation) = (group.name(), scene.layout.at(id), group.lines().join(", "));
         let accessible =
             if group.load.is_some() { format!("{}, {operation}", group.title()) } else { group.title() };
         return ClientPicture {

@@ -6,6 +6,8 @@ use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
+use super::client_group::ClientGroup;
+use super::layout::Layout;
 use super::node_picture::{Answer, ClientPicture};
 use super::stale_reads;
 use crate::format;
@@ -35,14 +37,18 @@ pub(super) enum Detail {
 }
 
 /// The lines of a client.
-pub(super) fn lines(run: &dyn Run, client: &ClientPicture, detail: Detail) -> Vec<ResultLine> {
+pub(super) fn lines(
+    run: &dyn Run,
+    layout: &Layout,
+    client: &ClientPicture,
+    detail: Detail,
+) -> Vec<ResultLine> {
     if client.operation.is_empty() {
         return Vec::new();
     }
-    // A group tells its size or its load.
-    if client.asked_at.is_none() {
-        let line = |text: &str| ResultLine { text: text.to_owned(), answer: Answer::Idle, stands_out: false };
-        return client.operation.split(", ").map(line).collect();
+    if let Some(group) = ClientGroup::of(run, layout, client.id) {
+        let line = |text| ResultLine { text, answer: Answer::Idle, stands_out: false };
+        return group.lines().into_iter().map(line).collect();
     }
     let rows = run.history().iter().rev().filter(|row| row.client == client.id);
     let line = |row: &OpRow| {

@@ -2,15 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use super::layout::{Layout, Sizes};
+use super::layout::Layout;
 use super::wall::{self, HandleKind, Side};
 use crate::geometry::{self, Point};
-use crate::stage::StagePicture;
 use netsplit_scenarios::document::sketch::Sketch;
 use netsplit_sim::id::NodeId;
 
 use super::board::Board;
-use super::words_place::{Area, WordsPlace};
+
+#[expect(deprecated)]
+pub use crate::compat::stage::{label_place, taken};
 
 /// The geometry needed to draw a wall, in pixels.
 #[derive(Clone, Debug, PartialEq)]
@@ -108,28 +109,12 @@ fn passing(sketch: &Sketch, board: &Board) -> Vec<(Point, f64)> {
     arrows.collect()
 }
 
-/// The pixels that a wall's label should not cover.
-#[deprecated(note = "use `WordsPlace`, which accounts for sizes")]
-pub fn taken(picture: &StagePicture, board: &Board, sizes: Sizes) -> Vec<Point> {
-    let below = Point::new(0.0, sizes.arc + 12.0);
-    let nodes = picture.nodes.iter().map(|node| board.to_px(node.at));
-    let clients = picture.clients.iter().map(|client| board.to_px(client.at));
-    let sides = picture.sides.iter().map(|side| board.to_px(side.at));
-    nodes.flat_map(|at| [at, at + below]).chain(clients).chain(sides).collect()
-}
-
-/// The upper left corner at which a wall label of this size covers the least.
-#[deprecated(note = "use `WordsPlace::label`, which accounts for sizes")]
-pub fn label_place(line: &[Point], taken: &[Point], board: &Board, width: f64, height: f64) -> Point {
-    let taken = taken.iter().map(|&at| Area::around(at, 0.0, 0.0)).collect();
-    WordsPlace::among(taken, board).label(line, width, height)
-}
-
 #[cfg(test)]
 mod tests {
     use netsplit_sim::id::Topology;
 
     use super::*;
+    use crate::stage::words_place::WordsPlace;
 
     fn layout() -> Layout {
         Layout::new(Topology { servers: 5, clients: 2 }, &[None, None])

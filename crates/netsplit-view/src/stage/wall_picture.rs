@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use netsplit_scenarios::document::sketch::Sketch;
-use netsplit_sim::describe::SideView;
+use netsplit_sim::describe::state_facts::SideFacts;
 use netsplit_sim::id::{Link, NodeId, WallId};
 use netsplit_sim::run::{Run, Status};
 use netsplit_words::say;
@@ -86,6 +86,25 @@ pub struct SideText {
     pub able: bool,
     /// The servers in the group.
     pub members: Vec<NodeId>,
+}
+
+/// A [`SideText`] in parts, so that it can be shortened.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq)]
+pub struct SideLabel {
+    pub(crate) at: Point,
+    pub(crate) facts: SideFacts,
+}
+
+impl SideLabel {
+    /// The labels of these sides of a run.
+    pub fn all(run: &dyn Run, sides: &[SideText]) -> Vec<Self> {
+        let of = |side: &SideText| Self {
+            at: side.at,
+            facts: side_view(run, &side.members.iter().copied().collect()),
+        };
+        sides.iter().map(of).collect()
+    }
 }
 
 /// The walls that are active at the cursor.
@@ -217,12 +236,12 @@ fn sides_under(
         let taken: Vec<Point> = texts.iter().map(|text| text.at).collect();
         let at = placing::free_place(&part, &scene.layout, sketches, &taken);
         let side = side_view(run, &part);
-        texts.push(SideText { at, text: side.text, able: side.able, members: part.into_iter().collect() });
+        texts.push(SideText { at, text: side.text(), able: side.able, members: part.into_iter().collect() });
     }
     texts
 }
 
 /// What these servers can do on their own. Crashed servers do not count.
-pub(crate) fn side_view(run: &dyn Run, part: &BTreeSet<NodeId>) -> SideView {
-    run.side(&BTreeSet::from_iter(part.iter().copied().filter(|&id| run.status(id) != Status::Crashed)))
+pub(crate) fn side_view(run: &dyn Run, part: &BTreeSet<NodeId>) -> SideFacts {
+    run.side_facts(&BTreeSet::from_iter(part.iter().copied().filter(|&id| run.status(id) != Status::Crashed)))
 }

@@ -1,9 +1,10 @@
 //! Places labels on the stage so that they cover nothing. Works in pixels, because text does not shrink with the stage.
 
+use netsplit_sim::describe::state_facts::{SideFacts, SideWords};
+
 use super::board::Board;
-use super::layout::{Layout, Sizes};
-use super::node_labels::{self, NodeLabels};
-use super::wall_picture::SideText;
+use super::node_labels::NodeLabels;
+use super::wall_picture::SideLabel;
 use crate::geometry::{self, Point};
 use crate::stage::StagePicture;
 use crate::svg::path_data::text_width;
@@ -103,43 +104,25 @@ pub struct WordsPlace<'board> {
     links: Vec<[Point; 2]>,
     /// The centre of each side's label, if it fits. A small stage has no room for all of them.
     pub sides: Vec<Option<Point>>,
-    /// The labels with their centres, including those that fit only in brief.
-    pub(crate) side_labels: Vec<(SideText, Point)>,
+    /// The labels, including those that fit only in brief.
+    pub(crate) side_labels: Vec<PlacedSide>,
+}
+
+/// The label of a side as it is drawn.
+#[derive(Clone, Debug)]
+pub(crate) struct PlacedSide {
+    pub(crate) lines: Vec<String>,
+    pub(crate) able: bool,
+    pub(crate) centre: Point,
 }
 
 impl<'board> WordsPlace<'board> {
     /// Places the labels of these sides near their preferred positions. `walls` are the wall lines in pixels.
-    #[deprecated(note = "`picture` draws a whole stage, with labels that avoid each other")]
-    pub fn new(
-        picture: &StagePicture,
-        sides: &[SideText],
-        walls: &[Vec<Point>],
-        board: &'board Board,
-        sizes: Sizes,
-    ) -> Self {
-        Self::around(&NodeLabels::of_servers(picture, board, sizes, Vec::new()), picture, sides, walls, board)
-    }
-
-    /// The same for the stage of a layout, keeping clear of its region names.
-    #[deprecated(note = "`picture` draws a whole stage, with labels that avoid each other")]
-    pub fn in_layout(
-        picture: &StagePicture,
-        sides: &[SideText],
-        walls: &[Vec<Point>],
-        board: &'board Board,
-        layout: &Layout,
-    ) -> Self {
-        let reserved = node_labels::reserved(layout, board);
-        let labels = NodeLabels::of_servers(picture, board, layout.sizes(board.size), reserved);
-        Self::around(&labels, picture, sides, walls, board)
-    }
-
-    /// The same for a stage whose nodes have these labels.
     #[doc(hidden)]
     pub fn around(
         labels: &NodeLabels,
         picture: &StagePicture,
-        sides: &[SideText],
+        sides: &[SideLabel],
         walls: &[Vec<Point>],
         board: &'board Board,
     ) -> Self {
@@ -150,20 +133,19 @@ impl<'board> WordsPlace<'board> {
         Self { links, ..Self::among(labels.taken.clone(), board) }.with_sides(sides, walls)
     }
 
-    fn with_sides(mut self, sides: &[SideText], walls: &[Vec<Point>]) -> Self {
+    fn with_sides(mut self, sides: &[SideLabel], walls: &[Vec<Point>]) -> Self {
         for side in sides {
-            let at = self.place_side(side.clone(), walls);
+            let at = self.place_side(side, side_lines(&side.facts, self.board), walls);
             self.sides.push(at);
-            if let (None, Some((count, _))) = (at, side.text.split_once(": ")) {
-                let text = format!("{} {count}", if side.able { '✓' } else { '✗' });
-                self.place_side(SideText { text, ..side.clone() }, walls);
+            if let (None, SideWords::Counted(share, _)) = (at, &side.facts.words) {
+                let brief = format!("{} {share}", if side.facts.able { '✓' } else { '✗' });
+                self.place_side(side, vec![brief], walls);
             }
         }
         self
     }
 
-    fn place_side(&mut self, side: SideText, walls: &[Vec<Point>]) -> Option<Point> {
-        let lines = side_lines(&side.text, self.board);
+    fn place_side(&mut self, side: &SideLabel, lines: Vec<String>, walls: &[Vec<Point>]) -> Option<Point> {
         let width = lines.iter().map(|line| text_width(line, SIDE_FONT)).fold(0.0, f64::max);
         let height = LINE * lines.len() as f64 + 2.0;
         let at = self.free_place(self.board.to_px(side.at), width, height, walls);
@@ -174,7 +156,7 @@ impl<'board> WordsPlace<'board> {
             && !walls.iter().any(|wall| area.touches_wall(wall));
         if fits {
             self.taken.push(area);
-            self.side_labels.push((side, at));
+            self.side_labels.push(PlacedSide { lines, able: side.facts.able, centre: at });
         }
         fits.then_some(at)
     }
@@ -251,11 +233,8 @@ impl<'board> WordsPlace<'board> {
 }
 
 /// Splits a side label into lines: two on a narrow stage, `2 of 5:` and `cannot commit`.
-pub(crate) fn side_lines<'text>(text: &'text str, board: &Board) -> Vec<&'text str> {
-    match text.find(": ").or_else(|| text.find(", ")).filter(|_| board.element.width < 800.0) {
-        Some(colon) => vec![&text[..=colon], &text[colon + 2..]],
-        None => vec![text],
-    }
+pub(crate) fn side_lines(side: &SideFacts, board: &Board) -> Vec<String> {
+    if board.element.width < 800.0 { side.lines() } else { vec![side.text()] }
 }
 
 /// The offsets whose Chebyshev distance from the origin is `ring`.
@@ -321,7 +300,13 @@ mod tests {
                         .map(|sketch| wall_lines(sketch, &scene.layout, &board).line)
                         .collect();
                     let labels = NodeLabels::of_servers(&picture, &board, sizes, Vec::new());
-                    let mut words = WordsPlace::around(&labels, &picture, &picture.sides, &lines, &board);
+                    let mut words = WordsPlace::around(
+                        &labels,
+                        &picture,
+                        &SideLabel::all(&*run, &picture.sides),
+                        &lines,
+                        &board,
+                    );
                     words.label(&lines[0], 170.0, 30.0);
                     let nodes = labels.taken.len();
                     // Skip the middle of the wall, which is not a label.

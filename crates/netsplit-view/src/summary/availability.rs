@@ -36,7 +36,7 @@ pub(super) fn answer(run: &dyn Run, scenario: &Scenario) -> (Requests, Option<An
             .explanation
             .push(say!("A request that timed out may or may not have taken effect.").to_owned());
     }
-    let clients = by_client(&all.streams).filter(|_| run.graph().is_none());
+    let clients = by_client(&all.streams).filter(|_| run.map().is_none());
     let mut answer = Answer { verdict, findings: clients.filter_map(|own| of_client(run, own)).collect() };
     map::extend(&mut answer, run, &measurements);
     (requests, Some(answer))
@@ -137,7 +137,7 @@ fn is_one_kind_down(worst: &StreamReport, streams: &[StreamReport]) -> bool {
 
 fn point_to(finding: &mut Finding, run: &dyn Run, outage: &Outage) {
     finding.moment = Some(outage.first_request);
-    finding.is_in_history = run.graph().is_none();
+    finding.is_in_history = run.map().is_none();
 }
 
 fn point_to_longest(verdict: &mut Finding, run: &dyn Run, all: &Availability) {

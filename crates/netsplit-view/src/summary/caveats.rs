@@ -54,7 +54,7 @@ pub(super) fn answer(run: &dyn Run, scenario: &Scenario, checks: &[Finding]) -> 
 
 /// Faults whose damage the properties are not made to notice. Those of a service map do follow lost disks.
 pub(super) fn broken_assumptions(run: &dyn Run) -> Vec<verdict::Chip> {
-    let disks = if run.graph().is_some() { Vec::new() } else { verdict::lost_disks(run) };
+    let disks = if run.map().is_some() { Vec::new() } else { verdict::lost_disks(run) };
     disks.into_iter().chain(verdict::forged(run)).collect()
 }
 

@@ -2,8 +2,9 @@
 
 use netsplit_scenarios::measure::{Measurements, Period, Selection};
 use netsplit_sim::availability::Verdict;
-use netsplit_sim::describe::graph::JobCounts;
+use netsplit_sim::describe::graph::{JobCounts, MapRun};
 use netsplit_sim::run::Run;
+use netsplit_sim::time::SimTime;
 use netsplit_words::say;
 
 use super::{Answer, Finding, Status, availability, requests};
@@ -12,7 +13,8 @@ use crate::stage::graph::{self, names::protected};
 
 /// Adds a finding for each route and one for the jobs. The verdict becomes theirs if they are worse.
 pub(super) fn extend(answer: &mut Answer, run: &dyn Run, measurements: &Measurements) {
-    let Some(graph) = run.graph() else { return };
+    let Some(map) = run.map() else { return };
+    let graph = map.graph();
     let mut down = Vec::new();
     for (route, name) in graph.named_routes().filter(|_| graph.routes.len() > 1) {
         let selection = Selection::default().on_route(Some(route));
@@ -32,7 +34,7 @@ pub(super) fn extend(answer: &mut Answer, run: &dyn Run, measurements: &Measurem
     if verdict.status <= Status::Degraded {
         verdict.explanation.extend(graph::weaknesses(run));
     }
-    if let Some(jobs) = jobs(run) {
+    if let Some(jobs) = jobs(map, run.now()) {
         if jobs.status < verdict.status.min(Status::Pending) {
             *verdict = Finding { explanation: verdict.explanation.clone(), ..jobs.clone() };
         }
@@ -40,13 +42,13 @@ pub(super) fn extend(answer: &mut Answer, run: &dyn Run, measurements: &Measurem
     }
 }
 
-fn jobs(run: &dyn Run) -> Option<Finding> {
+fn jobs(map: &dyn MapRun, now: SimTime) -> Option<Finding> {
     /// A backlog is what more than this many seconds bring, and more than a few jobs.
     const SECONDS: u64 = 2;
     const FEW: u64 = 10;
-    let JobCounts { finished, waiting, dead } = JobCounts::total(&run.usage())?;
+    let JobCounts { finished, waiting, dead } = JobCounts::total(&map.usage())?;
     let is_backlog =
-        waiting > FEW && waiting * (run.now().0 / 1_000_000_000) > SECONDS * (finished + waiting + dead);
+        waiting > FEW && waiting * (now.0 / 1_000_000_000) > SECONDS * (finished + waiting + dead);
     let (status, title) = match (dead, finished) {
         _ if dead > finished => (Status::Failed, say!("Most jobs die")),
         (1.., _) => (Status::Degraded, say!("Jobs have died")),

@@ -168,7 +168,7 @@ impl Summary {
         for finding in answers.flat_map(|answer| answer.findings.iter_mut().chain([&mut answer.verdict])) {
             graph::rename(run, &mut finding.title);
             graph::rename(run, &mut finding.detail);
-            if run.graph().is_some() {
+            if run.map().is_some() {
                 finding.explanation.iter_mut().for_each(|sentence| graph::rename(run, sentence));
             }
         }

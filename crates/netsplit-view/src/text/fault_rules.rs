@@ -1,7 +1,7 @@
 //! Fault rules on the page: their sentences, and the choices of their form.
 
 use netsplit_scenarios::document::run_record::RunRecord;
-use netsplit_sim::describe::{About, Tone};
+use netsplit_sim::describe::Facts;
 use netsplit_sim::extension::{Action, FaultRule, Target};
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::say;
@@ -46,10 +46,10 @@ pub fn target_name(target: &Target) -> String {
 }
 
 /// The targets that a rule of this run can have, the most usual one first.
-pub fn targets(record: &RunRecord, about: &About) -> Vec<Target> {
+pub fn targets(record: &RunRecord, facts: &Facts) -> Vec<Target> {
     let regions = record.regions().map_or(&[][..], |regions| &regions.0[..]);
     let mut targets = Vec::new();
-    if about.roles.iter().any(|role| role.tone == Tone::Lead) {
+    if facts.has_leaders() {
         targets.push(Target::Leader);
         targets.extend((!regions.is_empty()).then_some(Target::LeaderRegion));
     }

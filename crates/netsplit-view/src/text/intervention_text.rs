@@ -68,7 +68,7 @@ pub fn told(what: &Intervention, run: &dyn Run, moved: bool) -> String {
             say!("Operator: {order}.", order)
         }
         Intervention::Order(id, order) => {
-            match run.graph().and_then(|graph| graph.changes.get(usize::from(order.0)).cloned()) {
+            match run.map().and_then(|map| map.graph().changes.get(usize::from(order.0)).cloned()) {
                 Some(change) => say!("Settings change ({change}).", change),
                 None => say!("{id} is ordered to {order}.", id, order = sentence::order_name(run, *order)),
             }
@@ -117,7 +117,7 @@ fn continues_change(run: &dyn Run, index: usize) -> bool {
     let Some([.., before, entry]) = run.script().get(..=index) else { return false };
     (before.at, before.rank) == (entry.at, entry.rank)
         && is_same_order(&before.what, &entry.what)
-        && run.graph().is_some()
+        && run.map().is_some()
 }
 
 /// Like [`told`], but a crash also names the recipients of the messages that it left `unsent`.

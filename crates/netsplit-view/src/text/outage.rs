@@ -1,6 +1,7 @@
 //! Words for streams of requests and their outages.
 
 use netsplit_sim::availability::Outage;
+use netsplit_sim::describe::graph::MapRun;
 use netsplit_sim::run::Run;
 use netsplit_sim::telemetry::Group;
 use netsplit_sim::time::SimDuration;
@@ -17,7 +18,7 @@ pub(crate) fn requests(client: &str, is_read: bool) -> String {
 /// The same, with the route if there are several.
 fn stream(run: &dyn Run, Group { client, is_read, route, .. }: Group) -> String {
     let requests = requests(&client.to_string(), is_read);
-    let graph = run.graph().filter(|graph| graph.routes.len() > 1);
+    let graph = run.map().map(MapRun::graph).filter(|graph| graph.routes.len() > 1);
     match graph.iter().flat_map(|graph| graph.named_routes()).find(|(number, _)| Some(*number) == route) {
         Some((_, name)) => say!("{requests} on {route}", requests, route = protected(name)),
         None => requests,

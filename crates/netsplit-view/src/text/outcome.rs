@@ -1,6 +1,5 @@
 //! A short summary of a run's outcome: which server leads, how the clients fared, and what was violated.
 
-use netsplit_sim::describe::Tone;
 use netsplit_sim::history::Outcome as Answer;
 use netsplit_sim::run::{Run, Status};
 use netsplit_words::say;
@@ -37,16 +36,15 @@ fn broken(run: &dyn Run) -> Option<String> {
 /// The servers that believe they hold a leading role. `None` if no server ever had one, because having no
 /// leader is then normal.
 pub(crate) fn in_charge(run: &dyn Run) -> Option<String> {
-    let leads =
-        |role: &u16| run.about().roles.get(usize::from(*role)).is_some_and(|role| role.tone == Tone::Lead);
-    let ever = |id| run.roles(id).iter().any(|(_, role)| leads(role));
+    let facts = run.facts();
+    let ever = |id| run.roles(id).iter().any(|(_, role)| facts.is_leader(*role));
     if !run.topology().servers().any(ever) {
         return None;
     }
     let running = run.topology().servers().filter(|id| run.status(*id) != Status::Crashed);
     let leading = running.filter_map(|id| {
         let node = run.node(id);
-        let role = run.about().roles.get(usize::from(node.role)).filter(|role| role.tone == Tone::Lead)?;
+        let role = run.about().roles.get(usize::from(node.role)).filter(|_| facts.is_leader(node.role))?;
         let badge = if node.badge.is_empty() { String::new() } else { format!(", {}", node.badge) };
         Some(format!("{id} {}{badge}", role.name))
     });

@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_scenarios::gallery;
+use netsplit_view::drawing::layers::StageContent;
+use netsplit_view::stage::board::Board;
 use netsplit_view::stage::flights::{Flights, Motion};
-use netsplit_view::stage::stage;
 
 use super::stories::{Story, of_gallery};
 
@@ -14,7 +16,7 @@ fn lies(mut story: Story) -> BTreeSet<(String, bool)> {
         story.pass(5);
         let (run, scene) = (&*story.run, &story.scene);
         Flights::new(run, scene).dots(run, scene, run.now(), Motion::Glide, &mut dots);
-        let links = dots.iter().filter(|dot| dot.is_lie()).map(|dot| dot.id.link);
+        let links = dots.iter().filter(|dot| dot.letter == '!').map(|dot| dot.id.link);
         found.extend(links.map(|link| (link.from.to_string(), link.to.is_client())));
     }
     found
@@ -23,9 +25,17 @@ fn lies(mut story: Story) -> BTreeSet<(String, bool)> {
 #[test]
 fn a_liar_is_called_a_liar() {
     let story = of_gallery("pbft/lying-primary");
-    let nodes = stage(&*story.run, &story.scene).nodes;
-    assert_eq!((nodes[0].role.letter, nodes[0].caption(32.0)), ('!', Some("liar")));
-    assert!(nodes[1..].iter().all(|node| !node.role.is_liar()));
+    let scenario =
+        gallery::find("pbft/lying-primary").and_then(|it| it.record().ok()).expect("it opens").scenario;
+    let content = StageContent::new(&*story.run, &scenario, &story.scene, &Board::new(1_000.0, 600.0), None);
+    let nodes = &content.picture.nodes;
+    let caption = content.facts(nodes[0].id).caption(&nodes[0], 32.0);
+    assert_eq!((nodes[0].role.letter, caption), ('!', Some("liar")));
+    let classes = Vec::from_iter(nodes.iter().map(|node| content.facts(node.id).class()));
+    assert_eq!(classes, [Some("is-liar"), None, None, None]);
+    #[expect(deprecated, reason = "a released item must keep working")]
+    let released = nodes[0].caption(32.0);
+    assert_eq!(released, caption);
 }
 
 #[test]

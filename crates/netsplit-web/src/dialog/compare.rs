@@ -55,12 +55,12 @@ pub(super) fn CompareChoices(props: &CompareProps) -> Html {
 
 /// The cures of the failure that this scenario shows, or the failure that it cures.
 fn cures(app: &AppHandle, model: &Model) -> Html {
-    let title = model.session().scenario().title.as_str();
+    let scenario = model.session().scenario();
     let mut rows = Vec::new();
     for (failure, cure) in failures_and_cures() {
-        let (other, meaning) = if failure.title == title {
+        let (other, meaning) = if scenario.is_from(failure.path) {
             (cure, say!("The same situation, with a cure."))
-        } else if cure.title == title {
+        } else if scenario.is_from(cure.path) {
             (failure, say!("The same situation, without the cure."))
         } else {
             continue;
@@ -248,9 +248,8 @@ fn scenarios(app: &AppHandle, model: &Model) -> Html {
     let scenario = model.session().scenario();
     let folder = |item: &GalleryItem| item.path.split('/').next().unwrap_or_default().to_owned();
     let mut groups: Vec<(String, Vec<Entry>)> = vec![(scenario.protocol.clone(), Vec::new())];
-    for item in
-        gallery().iter().filter(|item| item.title != scenario.title && !labs::is_superseded(item.path))
-    {
+    let origin = scenario.origin().map(|item| item.path);
+    for item in gallery().iter().filter(|item| Some(item.path) != origin && !labs::is_superseded(item.path)) {
         let entry = Entry {
             name: language::of_document(item.title).to_owned(),
             with: CompareWith::Scenario(item.path),

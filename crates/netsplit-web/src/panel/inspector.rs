@@ -38,7 +38,7 @@ pub(crate) fn inspector(props: &DetailsProps) -> Html {
                 if !picture.subtitle.is_empty() {
                     <p class="soft">{ picture.subtitle }</p>
                 }
-                if selected && session.run().graph().is_some() {
+                if selected && session.run().map().is_some() {
                     { need(&ANALYSIS).map(|analysis| (analysis.graph_details)(props)).unwrap_or_default() }
                 }
                 <dl class="fields">{ for picture.fields.iter().map(field) }</dl>

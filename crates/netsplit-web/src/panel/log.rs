@@ -1,7 +1,7 @@
 //! The log table: entries aligned by index across nodes, with positions marked in place.
 
 use netsplit_view::panels::log_markers::LogMarkers;
-use netsplit_view::panels::log_table::{LogRow, LogTable, list_names, list_table};
+use netsplit_view::panels::log_table::{LogRow, LogTable, abbreviations, list_names, list_table};
 use netsplit_view::stage::node_picture::CellPicture;
 use netsplit_words::say;
 use yew::prelude::{Html, classes, html};
@@ -28,6 +28,7 @@ pub(crate) fn log(props: &DetailsProps) -> Html {
         return store::store(props);
     }
     let markers = props.app.read(|model| LogMarkers::of(model.session().run()));
+    let abbreviations = props.app.read(|model| abbreviations(model.session().run(), &table));
     let caption = say!(
         "The logs of all servers, aligned by index. An entry with a solid border is known to be committed; one \
          with a dashed border is not yet."
@@ -35,7 +36,7 @@ pub(crate) fn log(props: &DetailsProps) -> Html {
     let rows: Html = table.rows.iter().map(|row| log_row(props, row, &table.columns, &markers)).collect();
     html! {
         <>
-            <div class="panel-tools">{ legend(&table, &markers) }{ windows(props, &table) }</div>
+            <div class="panel-tools">{ legend(&abbreviations, &markers) }{ windows(props, &table) }</div>
             { frame(&table, caption, rows) }
         </>
     }

@@ -1,7 +1,6 @@
 //! The markers below the entries of a log, and the legend that explains markers and entries.
 
 use netsplit_view::panels::log_markers::{LogMarkers, Marker};
-use netsplit_view::panels::log_table::LogTable;
 use netsplit_words::say;
 use yew::prelude::{Html, classes, html};
 
@@ -24,18 +23,12 @@ pub(super) fn marker(all: &LogMarkers, marker: &Marker) -> Html {
 }
 
 /// Renders the legend for the markers, and for the abbreviated entries that the table shows.
-pub(super) fn legend(table: &LogTable, markers: &LogMarkers) -> Html {
-    let labels =
-        || table.rows.iter().flat_map(|row| row.cells.iter().flatten()).map(|cell| cell.label.as_str());
-    let key = labels().find_map(|label| label.strip_prefix('?'));
-    let read = key.map(|key| abbreviation(&["?", key].concat(), &say!("read {key}", key)));
-    let no_op = labels().find(|label| *label == "·").map(|label| abbreviation(label, say!("no-op")));
+pub(super) fn legend(abbreviations: &[(String, String)], markers: &LogMarkers) -> Html {
     let kinds = markers.kinds.iter().enumerate();
     html! {
         <ul class="soft log-legend" aria-label={say!("Legend")}>
             { for kinds.map(|(place, kind)| html! { <li>{ shape(place) }{ kind.legend() }</li> }) }
-            { read.unwrap_or_default() }
-            { no_op.unwrap_or_default() }
+            { for abbreviations.iter().map(|(label, meaning)| abbreviation(label, meaning)) }
         </ul>
     }
 }

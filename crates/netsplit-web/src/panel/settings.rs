@@ -42,7 +42,7 @@ pub(super) fn SettingsPanel(props: &SettingsProps) -> Html {
                     { button(ButtonStyle::Framed, say!("Regions & load"), app.sends(Msg::OpenDialog(Dialog::System(SystemPart::Regions)))) }
                     { system_model::section(app, model) }
                 </div>
-                if model.session().run().graph().is_none() {
+                if model.session().run().map().is_none() {
                     <h3>{ say!("Parameters") }</h3>
                     <p class="soft">{ say!("If you change a parameter, the run restarts with the same seed; walls, \
                                             crashes and everything else in the fault schedule are kept.") }</p>

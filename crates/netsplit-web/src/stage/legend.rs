@@ -50,5 +50,5 @@ fn items(run: &dyn Run, is_lettered: &dyn Fn(&str) -> bool) -> Vec<LegendItem> {
         LegendKind::Message => sent(item),
     };
     // In a graph, a server in the first role shows no letter.
-    stage::legend(run.about()).into_iter().skip(usize::from(run.graph().is_some())).filter(known).collect()
+    stage::legend(run.about()).into_iter().skip(usize::from(run.map().is_some())).filter(known).collect()
 }

@@ -10,7 +10,7 @@ use netsplit_view::stage::groups;
 use netsplit_view::stage::retiming::{Retiming, retiming};
 use netsplit_view::stage::scene::Scene;
 use netsplit_view::stage::wall::Side;
-use netsplit_view::stage::wall_picture::{self, SideText, WallPreview};
+use netsplit_view::stage::wall_picture::{self, SideLabel, WallPreview};
 
 use super::draw::node::Group;
 use super::draw::wall_view::WallState;
@@ -28,7 +28,7 @@ pub struct GesturePreview {
     /// The links it would cut.
     pub cuts: BTreeSet<Link>,
     /// What each side could still do.
-    pub sides: Vec<SideText>,
+    pub sides: Vec<SideLabel>,
     /// The wall itself: its lines, its name derived from its sides, and its display state.
     pub ghost: Option<(WallLines, String, WallState)>,
     /// The existing wall that it replaces.
@@ -100,6 +100,7 @@ fn of_sketch(
     let mut groups = BTreeMap::new();
     groups.extend(a.into_iter().map(|id| (id, Group::A)));
     groups.extend(b.into_iter().map(|id| (id, Group::B)));
+    let sides = SideLabel::all(run, &sides);
     GesturePreview { groups, cuts, sides, ghost: Some((lines, name, stance)), ..GesturePreview::default() }
 }
 

@@ -23,22 +23,17 @@ use crate::state::by_hand;
 use crate::state::model::{Model, usual_items};
 use crate::state::msg::Selection;
 use crate::state::options::Lock;
-use netsplit_view::stage::node_labels::NodeLabels;
+use netsplit_view::drawing::layers::StageContent;
 use netsplit_view::stage::words_place::WordsPlace;
 
 /// The labels of all active walls, except one that is being moved.
-pub fn labels(controller: &StageController, of_nodes: &NodeLabels, look: &GesturePreview) -> Html {
+pub fn labels(controller: &StageController, content: &StageContent, look: &GesturePreview) -> Html {
     if controller.picture.walls.is_empty() {
         return Html::default();
     }
     let walls = controller.wall_lines(look.lifted);
-    let mut place = WordsPlace::around(
-        of_nodes,
-        &controller.picture,
-        &controller.picture.sides,
-        &walls,
-        &controller.board,
-    );
+    let mut place =
+        WordsPlace::around(&content.labels, &controller.picture, &content.sides, &walls, &controller.board);
     let standing = controller.picture.walls.iter().filter(|wall| look.lifted != Some(wall.id));
     standing.map(|wall| label(controller, wall, &mut place)).collect()
 }

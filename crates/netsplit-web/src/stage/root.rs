@@ -167,7 +167,7 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
             </svg>
             <canvas ref={canvas} class="stage-canvas" aria-hidden="true"></canvas>
             { region_label::labels(controller) }
-            { overlay::labels(controller, &shown.content.labels, look) }
+            { overlay::labels(controller, &shown.content, look) }
             <div class="stage-foot">
                 if has_control { { CONTROLS.get().map(|controls| (controls.lab)(&props.app)).unwrap_or_default() } }
                 if layout.shows(Part::Tools) { { legend(&shown.legend) } }

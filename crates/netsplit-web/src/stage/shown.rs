@@ -86,11 +86,9 @@ impl StageSnapshot {
             (lessons.show_all_data)(&mut content, run, &scene, board);
         }
         let radius = scene.layout.sizes(scene.size).node;
-        let lettered = content
-            .picture
-            .nodes
-            .iter()
-            .filter(|node| node.status != Status::Crashed && node.role_word(radius).is_none());
+        let lettered = content.picture.nodes.iter().filter(|node| {
+            node.status != Status::Crashed && content.facts(node.id).role_word(node, radius).is_none()
+        });
         memory.roles.extend(lettered.map(|node| node.role.name));
         Self {
             legend: Legend::of(run, &content, &memory.roles),

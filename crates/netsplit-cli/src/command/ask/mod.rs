@@ -10,6 +10,7 @@ use netsplit_explore::batch::{Batch, PointResults, Probe, Task, Trial};
 use netsplit_scenarios::link::{self, Opened, Position};
 use netsplit_scenarios::measure::Measure;
 use netsplit_scenarios::measure::query::Query;
+use netsplit_sim::describe::graph::MapRun;
 use netsplit_sim::limits;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
@@ -46,7 +47,7 @@ pub(super) fn ask(arguments: &AskArguments, out: &mut dyn Write, err: &mut dyn W
     let run = Target::settle(None, until, &mut opened).run(&opened)?;
     arguments.system.fault.check_struck(&*run)?;
 
-    let (answers, graph) = (Answers::of(&*run), run.graph());
+    let (answers, graph) = (Answers::of(&*run), run.map().map(MapRun::graph));
     let question = question(arguments, &answers)?;
     let (cells, until) = (answers.cells(&question), run.now());
     let mut link = link::share(&opened.record, &Position::of(&*run), &[]);

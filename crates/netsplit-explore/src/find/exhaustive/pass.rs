@@ -20,7 +20,7 @@ use super::path;
 use super::state::State;
 use super::system::System;
 use crate::find::coverage::Coverage;
-use crate::find::goal::{Goal, is_liveness};
+use crate::find::goal::Goal;
 use crate::find::judge::Judge;
 use crate::find::scheduler::Scheduler;
 use crate::find::steps::untimed;
@@ -217,11 +217,14 @@ fn system(search: &Search, bounds: Bounds) -> Result<(RunRecord, System), FindEr
     let mut record = untimed::record(&search.base, search.fewest_servers, bounds.requests.into());
     record.scenario.seed = (record.scenario.seed ^ search.seed) % netsplit_sim::limits::NUMBER;
     let run = open(&record)?;
-    let is_wanted = |name: &str| {
-        !is_liveness(name) && search.goal == Goal::Failure || search.goal == Goal::Property(name.to_owned())
+    let is_wanted = |index: u16, name: &str| {
+        !run.facts().is_liveness(index) && search.goal == Goal::Failure
+            || search.goal == Goal::Property(name.to_owned())
     };
-    let properties =
-        (0..).zip(run.about().properties).filter(|(_, it)| is_wanted(it.name)).map(|(index, _)| index);
+    let properties = (0..)
+        .zip(run.about().properties)
+        .filter(|(index, it)| is_wanted(*index, it.name))
+        .map(|(index, _)| index);
     let protocol = run.transitions(&Vec::from_iter(properties)).ok_or(not_a_script)?;
     let claim = match &search.goal {
         Goal::Inconsistent(claim) => model(&record.scenario).map(|model| claim.of(model)),

@@ -8,7 +8,6 @@
 use std::collections::BTreeMap;
 
 use netsplit_scenarios::registry::tolerance::FaultTypes;
-use netsplit_sim::describe::Tone;
 use netsplit_sim::history::Operation;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::random::Draw;
@@ -18,7 +17,7 @@ use super::odds::{Odds, Traits};
 use super::stepper::{Stepper, is_idle};
 use super::untimed::variants;
 use super::{Choice, Label, MessageName};
-use crate::find::observe::{servers_in, visible_timers};
+use crate::find::observe::{leaders, visible_timers};
 use crate::find::random::Choose;
 
 /// The hops of an exchange that is not interrupted. Some never end by themselves.
@@ -204,7 +203,7 @@ impl Walk {
     /// Returns whether the focus is on a server that could lead, but does not.
     fn choose_focus(&mut self, run: &dyn Run) -> bool {
         let has_leaders = self.has_leaders;
-        let follows = |server| has_leaders && servers_in(run, Tone::Lead).all(|leader| leader != server);
+        let follows = |server| has_leaders && leaders(run).all(|leader| leader != server);
         let insists = follows(self.focus) && self.attempts_left > 0 && !self.draw.one_in(8);
         self.attempts_left = self.attempts_left.saturating_sub(1);
         if !insists && !self.happens(self.odds.same_server) {

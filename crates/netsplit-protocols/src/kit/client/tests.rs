@@ -105,7 +105,7 @@ impl Describe for Led {
     }
 
     fn side(_config: &Config, topology: Topology, members: &BTreeSet<NodeId>) -> SideView {
-        each_answers(topology, members)
+        each_answers(topology, members).into()
     }
 
     fn message(message: &Message) -> MessageView {

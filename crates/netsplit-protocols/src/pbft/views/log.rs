@@ -1,12 +1,13 @@
 //! A server's state for each sequence number, as a row of cells.
 
+use netsplit_sim::describe::state_facts::EntryKind;
 use netsplit_sim::describe::{Images, LogCell, LogMark, LogPanel, Window};
 use netsplit_words::say;
 
 use super::shown_request;
-use crate::kit::shown::operation_in_a_cell;
+use crate::kit::shown::{NO_OP_IN_A_CELL, entry_kind, operation_in_a_cell};
 use crate::pbft::Pbft;
-use crate::pbft::disk::Entry;
+use crate::pbft::disk::{Disk, Entry};
 use crate::pbft::proposal::{Certificate, Proposal};
 use crate::pbft::server::Server;
 use crate::pbft::types::SequenceNumber;
@@ -23,7 +24,10 @@ pub(super) fn panel(
         let request = proposal.request;
         Some(LogCell {
             index: number,
-            label: request.map_or_else(|| "·".to_owned(), |request| operation_in_a_cell(&request.operation)),
+            label: request.map_or_else(
+                || NO_OP_IN_A_CELL.to_owned(),
+                |request| operation_in_a_cell(&request.operation),
+            ),
             title: say!(
                 "number {number}, view {view}, {how}: {request}",
                 number,
@@ -46,6 +50,11 @@ pub(super) fn panel(
         settled: executed,
         marks: vec![mark(say!("stable"), stable), mark(say!("executed"), executed)],
     }
+}
+
+pub(in crate::pbft) fn kind_at(disk: &Disk, number: u64) -> Option<EntryKind> {
+    let (proposal, _) = latest(&disk.entry(SequenceNumber(number)))?;
+    entry_kind(proposal.request.as_ref().map(|request| &request.operation))
 }
 
 /// A server's proposal for a sequence number, and the phase that it has reached.

@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit_sim::describe::{Replicas, SideView};
+use netsplit_sim::describe::Replicas;
+use netsplit_sim::describe::state_facts::{SideFacts, SideWords};
 use netsplit_sim::id::{NodeId, OrderName};
 use netsplit_sim::world::World;
 use netsplit_words::say;
@@ -17,7 +18,10 @@ use crate::quorum_replication::placement::Placement;
 use crate::quorum_replication::variant::Variant;
 
 /// What a side can serve, on the ring that its first running server knows.
-pub(in crate::quorum_replication) fn side<V: Variant>(world: &World<V>, side: &BTreeSet<NodeId>) -> SideView {
+pub(in crate::quorum_replication) fn side<V: Variant>(
+    world: &World<V>,
+    side: &BTreeSet<NodeId>,
+) -> SideFacts {
     let (config, options) = (V::config(world.config()), V::options(world.config()));
     let here = ServerSet::from_iter(side.iter().copied().filter(|id| !id.is_client()));
     let first = here.iter().find_map(|id| world.server(id));
@@ -35,7 +39,7 @@ fn side_by_levels(
     Placement { servers, factors }: &Placement,
     ring: ServerSet,
     here: ServerSet,
-) -> SideView {
+) -> SideFacts {
     let (mut most, mut fewest, mut locals) = (Vec::new(), Vec::new(), Vec::new());
     for (region, (servers, factor)) in servers.iter().zip(factors).enumerate() {
         let members = servers.intersection(ring);
@@ -62,10 +66,7 @@ fn side_by_levels(
     };
     let partly = (!partly.is_empty()).then(|| say!("partly {levels}", levels = named(&partly)));
     let text = Vec::from_iter([served].into_iter().filter(|text| !text.is_empty()).chain(partly)).join("; ");
-    SideView {
-        text: format!("{share}: {text}"),
-        able: ever(&options.read_level) && ever(&options.write_level),
-    }
+    SideFacts::counted(share, &text, ever(&options.read_level) && ever(&options.write_level))
 }
 
 /// §4.5, §4.6: a side needs at least R or W members. If the ring has more than N members, the affected
@@ -74,7 +75,7 @@ pub(in crate::quorum_replication) fn side_by_counts(
     config: &Config,
     ring: ServerSet,
     members: &BTreeSet<NodeId>,
-) -> SideView {
+) -> SideFacts {
     let owns = |id: &&NodeId| !id.is_client() && ring.contains(**id);
     let here = members.iter().filter(owns).count();
     let homes = if config.quorum == Quorum::Sloppy { here } else { here.min(usize::from(config.n)) };
@@ -88,15 +89,18 @@ pub(in crate::quorum_replication) fn side_by_counts(
             (true, true) => "yes",
         }
     };
-    let text = say!(
-        "{reads, select, no {cannot read (R {r})} some {can read some keys (R {r})} other {can read (R {r})}}, {writes, select, no {cannot write (W {w})} some {can write some keys (W {w})} other {can write (W {w})}}",
+    let reads = say!(
+        "{reads, select, no {cannot read (R {r})} some {can read some keys (R {r})} other {can read (R {r})}}",
         reads = can(config.r),
-        r = config.r,
+        r = config.r
+    );
+    let writes = say!(
+        "{writes, select, no {cannot write (W {w})} some {can write some keys (W {w})} other {can write (W {w})}}",
         writes = can(config.w),
         w = config.w
     );
     let able = homes >= usize::from(config.r) && homes >= usize::from(config.w);
-    SideView { text, able }
+    SideFacts { words: SideWords::Two(reads, writes), able }
 }
 
 /// Uses the home replicas according to the first running server.

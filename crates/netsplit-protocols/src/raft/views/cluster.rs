@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_sim::describe::SideView;
 use netsplit_sim::describe::membership::Membership;
+use netsplit_sim::describe::state_facts::SideFacts;
 use netsplit_sim::id::{NodeId, OrderName, Topology};
 use netsplit_words::say;
 
@@ -70,7 +70,7 @@ pub(in crate::raft) fn order_text(id: NodeId, order: OrderName) -> Option<String
 
 /// What a side can do. During a change, its servers may use different configurations: that of a server that could
 /// win an election there counts, or else that of the most up-to-date log.
-pub(in crate::raft) fn side(observer: Observer<'_>, side: &BTreeSet<NodeId>) -> SideView {
+pub(in crate::raft) fn side(observer: Observer<'_>, side: &BTreeSet<NodeId>) -> SideFacts {
     let servers = servers_of(side);
     let end =
         |id: NodeId| (observer.world.disk(id).log.last_term(), observer.world.disk(id).log.last_index());
@@ -89,7 +89,11 @@ pub(in crate::raft) fn side(observer: Observer<'_>, side: &BTreeSet<NodeId>) -> 
 }
 
 /// §5.2, §5.3: electing a leader and committing both need a quorum.
-pub(in crate::raft) fn side_under(members: Members, topology: Topology, side: &BTreeSet<NodeId>) -> SideView {
+pub(in crate::raft) fn side_under(
+    members: Members,
+    topology: Topology,
+    side: &BTreeSet<NodeId>,
+) -> SideFacts {
     let (servers, quorum) = (servers_of(side), members.quorum());
     let share = if members == Members::first(topology.servers) {
         say!("{count} of {servers}", count = servers.count(), servers = topology.servers)
@@ -97,12 +101,8 @@ pub(in crate::raft) fn side_under(members: Members, topology: Topology, side: &B
         share_of_voters(quorum, servers)
     };
     let able = quorum.is_met_by(servers);
-    let text = if able {
-        say!("{share}: can elect and commit", share)
-    } else {
-        say!("{share}: cannot elect or commit", share)
-    };
-    SideView { text, able }
+    let ability = if able { say!("can elect and commit") } else { say!("cannot elect or commit") };
+    SideFacts::counted(share, ability, able)
 }
 
 /// `2 of 3 voters`, or `2 of 3 old, 1 of 3 new voters`.

@@ -1,11 +1,12 @@
 //! The view of a log: a row of cells with the important positions marked.
 
-use netsplit_sim::describe::{Images, LogCell, LogMark, LogPanel, Window};
+use netsplit_sim::describe::state_facts::{EntryKind, LogPosition, ServerFacts};
+use netsplit_sim::describe::{Images, LogCell, LogMark, LogPanel, NodeView, Window};
 use netsplit_sim::id::NodeId;
 use netsplit_words::say;
 
 use super::shown_operation;
-use crate::kit::shown::operation_in_a_cell;
+use crate::kit::shown::{NO_OP_IN_A_CELL, entry_kind, operation_in_a_cell};
 use crate::raft::Raft;
 use crate::raft::disk::Disk;
 use crate::raft::entry::Payload;
@@ -26,10 +27,7 @@ pub(super) fn panel(
         let index = LogIndex(index);
         let term = live.log.term_at(index)?;
         let (label, what) = match (live.log.entry(index), live.log.configuration(index)) {
-            (None, _) => (
-                LogCell::SNAPSHOT.to_owned(),
-                say!("a snapshot has replaced the entries up to here").to_owned(),
-            ),
+            (None, _) => ("«".to_owned(), say!("a snapshot has replaced the entries up to here").to_owned()),
             (_, Some(members)) => configuration(members),
             (Some(entry), None) => (label(&entry.payload), content(&entry.payload)),
         };
@@ -52,28 +50,56 @@ pub(super) fn panel(
     }
 }
 
+/// What that view means.
+pub(in crate::raft) fn facts(
+    id: NodeId,
+    initial: Members,
+    server: Option<&Server>,
+    disk: &Disk,
+    view: &NodeView,
+) -> ServerFacts {
+    let kind = |index| match disk.log.entry(LogIndex(index)).map(|entry| &entry.payload) {
+        None => Some(EntryKind::Snapshot),
+        Some(_) if disk.log.configuration(LogIndex(index)).is_some() => None,
+        Some(Payload::Noop) => Some(EntryKind::NoOp),
+        Some(Payload::Command(command)) => entry_kind(Some(&command.operation)),
+    };
+    let mut facts = ServerFacts { round: Some(disk.current_term.0), ..ServerFacts::of_log(id, view, kind) };
+    let of_followers = positions_of_followers(id, disk.log.members().unwrap_or(initial), server);
+    // These are the last marks of the view, which has no place for the log that each belongs to.
+    facts.positions.truncate(facts.positions.len().saturating_sub(of_followers.len()));
+    facts.positions.extend(of_followers);
+    facts
+}
+
 fn marks(id: NodeId, members: Members, server: Option<&Server>, durable: &Disk) -> Vec<LogMark> {
-    let mark = |label: String, index: LogIndex| LogMark { label, index: index.0 };
-    let mut marks = vec![mark(say!("durable").to_owned(), durable.log.last_index())];
-    marks.extend(durable.log.snapshot().map(|snapshot| mark(say!("snapshot").to_owned(), snapshot.index)));
-    let Some(server) = server else { return marks };
-    marks.push(mark(say!("commit").to_owned(), server.commit_index));
-    marks.push(mark(say!("applied").to_owned(), server.state_machine.last_applied()));
-    if let Role::Leader(leadership) = &server.role {
-        for (index, progress) in leadership.progress.iter().enumerate() {
-            let peer = NodeId::server(index as u16);
-            if peer != id && members.all().contains(peer) {
-                marks.push(mark(say!("next {peer}", peer), progress.next_index));
-                marks.push(mark(say!("match {peer}", peer), progress.match_index));
-            }
-        }
+    let mark = |label: &str, index: LogIndex| LogMark { label: label.to_owned(), index: index.0 };
+    let mut marks = vec![mark(say!("durable"), durable.log.last_index())];
+    marks.extend(durable.log.snapshot().map(|snapshot| mark(say!("snapshot"), snapshot.index)));
+    if let Some(server) = server {
+        marks.push(mark(say!("commit"), server.commit_index));
+        marks.push(mark(say!("applied"), server.state_machine.last_applied()));
     }
+    let labelled = |LogPosition { name, on, index }| LogMark { label: format!("{name} {on}"), index };
+    marks.extend(positions_of_followers(id, members, server).into_iter().map(labelled));
     marks
+}
+
+fn positions_of_followers(id: NodeId, members: Members, server: Option<&Server>) -> Vec<LogPosition> {
+    let Some(Server { role: Role::Leader(leadership), .. }) = server else { return Vec::new() };
+    let peers = (0..).map(NodeId::server).zip(leadership.progress.iter());
+    let followers = peers.filter(|(peer, _)| *peer != id && members.all().contains(*peer));
+    followers
+        .flat_map(|(on, progress)| {
+            [(say!("next"), progress.next_index), (say!("match"), progress.match_index)]
+                .map(|(name, index)| LogPosition { name: name.into(), on, index: index.0 })
+        })
+        .collect()
 }
 
 fn label(payload: &Payload) -> String {
     match payload {
-        Payload::Noop => "·".to_owned(),
+        Payload::Noop => NO_OP_IN_A_CELL.to_owned(),
         Payload::Command(command) => operation_in_a_cell(&command.operation),
     }
 }

@@ -15,7 +15,7 @@ pub struct OrSet {
     /// Every addition ever seen, including those of elements removed since. Only grows.
     seen: VersionVector,
     /// The elements of the set, ordered by addition.
-    elements: Vec<(Dot, i64)>,
+    pub(crate) elements: Vec<(Dot, i64)>,
 }
 
 impl OrSet {
@@ -25,12 +25,6 @@ impl OrSet {
         elements.sort_unstable();
         elements.dedup();
         elements
-    }
-
-    /// The elements, each with the addition that inserted it.
-    #[deprecated(note = "use `elements` and `seen`")]
-    pub fn additions(&self) -> &[(Dot, i64)] {
-        &self.elements
     }
 
     /// Every addition ever seen.

@@ -59,6 +59,11 @@ fn badge(config: &Config, disk: &Disk) -> String {
     }
 }
 
+/// The badge without its version, if it has one.
+pub(in crate::register) fn brief_badge(config: &Config, disk: &Disk) -> Option<String> {
+    disk.store.values().next().filter(|_| config.design == Design::Cp).map(shown_reading)
+}
+
 pub(in crate::register) fn only_value(disk: &Disk) -> Option<String> {
     let (key, state) = disk.store.first_key_value().filter(|_| disk.store.len() == 1)?;
     Some(format!("{}={}", shown_key(*key), shown_reading(state).replace(" | ", "|")))

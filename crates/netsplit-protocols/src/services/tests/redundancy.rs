@@ -109,7 +109,7 @@ fn replicas_deliver_each_job_once_without_faults() {
         let (orders, lost) = acknowledged_and_lost(system.wait(12_000));
         assert_eq!((lost, system.violated(), orders > 100), (0, vec![], true));
         let jobs = JobCounts { finished: orders as u64, waiting: 0, dead: 0 };
-        assert_eq!(JobCounts::total(&system.0.usage()), Some(jobs));
+        assert_eq!(JobCounts::total(&system.0.map().unwrap().usage()), Some(jobs));
     }
 }
 
@@ -140,7 +140,7 @@ fn after_random_faults_replicas_have_delivered_every_acknowledged_job() {
         strike(&mut system, seed);
         let (orders, lost) = acknowledged_and_lost(system.apply(crash(n(2))).wait(30_000));
         assert!(orders > 20 && lost == 0, "seed {seed}: {lost} of {orders}");
-        let usage = system.apply(Intervention::Restart(n(2))).wait(5_000).0.usage();
+        let usage = system.apply(Intervention::Restart(n(2))).wait(5_000).0.map().unwrap().usage();
         assert_eq!(JobCounts::total(&usage).map(|jobs| jobs.waiting), Some(0), "seed {seed}");
     }
 }

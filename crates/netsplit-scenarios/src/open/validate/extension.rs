@@ -1,6 +1,6 @@
 //! Validation of a scenario's load, fault rules and access links.
 
-use netsplit_sim::describe::{About, Tone};
+use netsplit_sim::describe::{About, Facts};
 use netsplit_sim::extension::{Action, Extension, FaultRule, Target, Users};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::limits::STRIKES;
@@ -12,7 +12,12 @@ use crate::document::error::{OpenError, clip};
 use crate::document::limits;
 use crate::document::run_record::RunRecord;
 
-pub(super) fn check(record: &RunRecord, extension: &Extension, about: &About) -> Result<(), OpenError> {
+pub(super) fn check(
+    record: &RunRecord,
+    extension: &Extension,
+    about: &About,
+    facts: &Facts,
+) -> Result<(), OpenError> {
     let scenario = &record.scenario;
     for (index, users) in extension.load.iter().enumerate() {
         let (place, client) = (format!("load[{index}].client"), users.client);
@@ -39,7 +44,7 @@ pub(super) fn check(record: &RunRecord, extension: &Extension, about: &About) ->
     for (index, rule) in extension.faults.iter().enumerate() {
         let place = format!("faults[{index}]");
         check_times(rule).map_err(|problem| impossible(&place, problem))?;
-        check_target(rule, record, about, &format!("{place}.target"))?;
+        check_target(rule, record, about, facts, &format!("{place}.target"))?;
         let times = rule.times(scenario.until).take(STRIKES + 1).count();
         strikes += times;
         if rule.action == Action::Cut {
@@ -78,16 +83,21 @@ fn check_times(rule: &FaultRule) -> Result<(), &'static str> {
     }
 }
 
-fn check_target(rule: &FaultRule, record: &RunRecord, about: &About, place: &str) -> Result<(), OpenError> {
+fn check_target(
+    rule: &FaultRule,
+    record: &RunRecord,
+    about: &About,
+    facts: &Facts,
+    place: &str,
+) -> Result<(), OpenError> {
     let (topology, regions) = (record.scenario.topology(), record.regions().cloned().unwrap_or_default());
-    let has_leader = about.roles.iter().any(|role| role.tone == Tone::Lead);
     let problem = match &rule.target {
         Target::Node(id) if rule.action == Action::Cut => return check_node(place, *id, topology),
         Target::PartOf(_) if !record.scenario.has_map() => {
             "only a service map has parts; name a server".to_owned()
         }
         Target::Node(id) | Target::PartOf(id) => return check_server(place, *id, topology),
-        Target::Leader | Target::LeaderRegion if !has_leader => {
+        Target::Leader | Target::LeaderRegion if !facts.has_leaders() => {
             format!("{} has no leader; name a server or a region", about.title)
         }
         Target::LeaderRegion if regions.0.is_empty() => "this run has no regions; use leader".to_owned(),

@@ -5,6 +5,7 @@ mod extension;
 mod map;
 
 use netsplit_sim::conditions::Condition;
+use netsplit_sim::describe::Facts;
 use netsplit_sim::describe::{About, BadSetting, Settings};
 use netsplit_sim::extension::Extension;
 use netsplit_sim::id::{Link, NodeId, Topology};
@@ -16,6 +17,7 @@ use crate::document::error::{OpenError, clip, one_line};
 use crate::document::expectation::Expectation;
 use crate::document::run_record::{Entry, RunRecord};
 use crate::document::{Scenario, limits};
+use crate::registry::Description;
 use crate::registry::{self, Registered};
 
 pub(crate) use map::derive_participants;
@@ -32,15 +34,15 @@ pub(crate) fn validate(record: &RunRecord) -> Result<(&'static Registered, Setti
     check_script(record, topology)?;
     check_described(record, (protocol.about)(), outline.map(|outline| outline.changes))?;
     check_expectations(&record.expect, topology)?;
-    let (settings, about) = settings(scenario, extension, protocol)?;
+    let (settings, Description { about, facts }) = settings(scenario, extension, protocol)?;
     check_kinds(scenario, about)?;
-    check_deletes(record, about)?;
+    check_deletes(record, &facts)?;
     for (index, entry) in record.script.iter().enumerate() {
         if let Some(problem) = unknown_kind(&entry.what, about).or_else(|| bad_regions(entry)) {
             return Err(impossible(format!("script[{index}]"), problem));
         }
     }
-    extension::check(record, settings.extension(), about)?;
+    extension::check(record, settings.extension(), about, &facts)?;
     Ok((protocol, settings))
 }
 
@@ -49,7 +51,7 @@ fn settings(
     scenario: &Scenario,
     extension: Extension,
     protocol: &Registered,
-) -> Result<(Settings, &'static About), OpenError> {
+) -> Result<(Settings, Description), OpenError> {
     let (about, topology) = ((protocol.about)(), scenario.topology());
     let mut settings = about.settings(&scenario.params, &scenario.flaws).map_err(bad_setting)?;
     settings.extend(extension);
@@ -60,7 +62,7 @@ fn settings(
     for (index, rollout) in scenario.rollouts.iter().enumerate() {
         let place = format!("rollouts[{index}]");
         let refuse = |error: BadSetting| impossible(format!("{place}.params"), one_line(&error.to_string()));
-        check_rollout(&format!("{place}.nodes"), rollout, topology)?;
+        check_rollout(&format!("{place}.nodes"), rollout, topology, &configured.facts)?;
         about.roll_out(&mut settings, &rollout.nodes, &rollout.params).map_err(refuse)?;
         let check = |own: &Settings| (protocol.about_with)(own, topology).map(drop);
         settings.rolled_out().try_for_each(|(_, own)| check(&own)).map_err(refuse)?;
@@ -68,10 +70,9 @@ fn settings(
     Ok((settings, configured))
 }
 
-/// A level belongs to a client, and every other parameter to a server.
-fn check_rollout(place: &str, rollout: &Rollout, topology: Topology) -> Result<(), OpenError> {
+fn check_rollout(place: &str, rollout: &Rollout, topology: Topology, facts: &Facts) -> Result<(), OpenError> {
     let (of_clients, of_servers): (Vec<_>, Vec<_>) =
-        rollout.params.keys().partition(|name| name.ends_with("_level"));
+        rollout.params.keys().partition(|name| facts.is_client_param(name));
     rollout.nodes.iter().try_for_each(|id| match of_clients.first() {
         Some(name) if !id.is_client() => {
             Err(impossible(place, format!("{} is set for clients, and {id} is a server", clip(name))))
@@ -81,7 +82,7 @@ fn check_rollout(place: &str, rollout: &Rollout, topology: Topology) -> Result<(
     })
 }
 
-fn check_deletes(record: &RunRecord, about: &About) -> Result<(), OpenError> {
+fn check_deletes(record: &RunRecord, facts: &Facts) -> Result<(), OpenError> {
     let lists = record.scenario.clients.iter().position(|client| {
         matches!(&client.workload, Workload::Script(listed) if listed.iter().any(|(_, operation)| operation.is_delete()))
     });
@@ -92,7 +93,7 @@ fn check_deletes(record: &RunRecord, about: &About) -> Result<(), OpenError> {
         .map(|index| format!("clients[{index}].workload"))
         .or(requests.map(|index| format!("script[{index}]")));
     let remedy = "a delete needs quorum-replication with the preset cassandra, or with the reconciliation last_writer_wins";
-    place.filter(|_| !about.has_deletes()).map_or(Ok(()), |place| Err(impossible(place, remedy)))
+    place.filter(|_| !facts.has_deletes()).map_or(Ok(()), |place| Err(impossible(place, remedy)))
 }
 
 fn unknown_protocol(name: &str) -> OpenError {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use netsplit_scenarios::edit::code;
-use netsplit_sim::describe::{Mark, Tone, Weight};
+use netsplit_sim::describe::{Mark, Weight};
 use netsplit_sim::event::{Arrival, Event, EventKind};
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
@@ -16,7 +16,7 @@ use crate::format;
 pub(super) fn told(run: &dyn Run, event: &Event) -> Option<String> {
     let node = event.kind.node()?;
     noted(run, event.step)
-        .or_else(|| new_role(run, event).map(|role| say!("{node} becomes {role}.", node, role)))
+        .or_else(|| new_role_name(run, event).map(|role| say!("{node} becomes {role}.", node, role)))
         .or_else(|| sending(run, node, event.step))
 }
 
@@ -34,31 +34,29 @@ pub(super) fn is_milestone(run: &dyn Run, event: &Event) -> bool {
 }
 
 /// The role that a server took in this event.
-pub(super) fn new_role(run: &dyn Run, event: &Event) -> Option<&'static str> {
+pub(super) fn new_role(run: &dyn Run, event: &Event) -> Option<u16> {
     let roles = run.roles(event.kind.node()?);
     let (_, role) = roles.get(roles.binary_search_by_key(&event.step, |(since, _)| since.step).ok()?)?;
-    run.about().roles.get(usize::from(*role)).map(|role| role.name)
+    Some(*role)
 }
 
-pub(super) fn has_leaders(run: &dyn Run) -> bool {
-    run.about().roles.iter().any(|role| role.tone == Tone::Lead)
+fn new_role_name(run: &dyn Run, event: &Event) -> Option<&'static str> {
+    run.about().roles.get(usize::from(new_role(run, event)?)).map(|role| role.name)
 }
 
 /// Whether a server became a leader in this event.
 pub(super) fn is_election(run: &dyn Run, event: &Event) -> bool {
-    let name = new_role(run, event);
-    run.about().roles.iter().any(|role| Some(role.name) == name && role.tone == Tone::Lead)
+    new_role(run, event).is_some_and(|role| run.facts().is_leader(role))
 }
 
 /// The sentence of the step's last notable note, or of a marked one. Violations and printed lines do not count.
 pub(super) fn noted(run: &dyn Run, step: Step) -> Option<String> {
     let about = run.about();
-    let notes = run.notes(step).iter().filter_map(|note| {
+    let notes = run.notes(step).iter().filter(|note| !code::is_printed(run, note)).filter_map(|note| {
         let rule = about.rules.get(usize::from(note.rule))?;
         let is_notable = rule.weight == Weight::Notable && rule.mark != Some(Mark::Violation);
         is_notable.then(|| (rule.mark.is_some(), code::sentence_in_story(run, note)))
     });
-    let notes = notes.filter(|(_, sentence)| !code::printed(run, step).contains(sentence));
     notes.max_by_key(|(is_marked, _)| *is_marked).map(|(_, sentence)| format::capital(&sentence))
 }
 

@@ -89,12 +89,7 @@ impl Changes {
     /// servers that the violation names, or of all if it names fewer than two.
     fn relevant(&self, run: &dyn Run) -> Vec<&Change> {
         let violation = run.violations().iter().find(|(_, it)| it.property == self.property);
-        let sentence = violation.map(|(_, it)| run.about().sentence(&it.note)).unwrap_or_default();
-        let named = Vec::from_iter(
-            sentence
-                .split(|letter: char| !letter.is_alphanumeric())
-                .filter_map(|word| word.parse::<NodeId>().ok()),
-        );
+        let named = violation.map(|(_, it)| code::nodes_of(run, &it.note)).unwrap_or_default();
         let ends = named.iter().filter_map(|id| Some(self.all.iter().rfind(|it| it.server == *id)?.step));
         let cones = Vec::from_iter(ends.chain([run.step()]).filter_map(|step| Cone::of(run, step)));
         let is_in_past = |event: &Event| {
@@ -106,7 +101,7 @@ impl Changes {
         let matters = |change: &&Change| {
             run.event(change.step).is_some_and(|event| {
                 let stands_out = match change.field {
-                    "role" if action::has_leaders(run) => action::is_election(run, event),
+                    "role" if run.facts().has_leaders() => action::is_election(run, event),
                     _ => change.is_new || named.contains(&change.server),
                 };
                 change.step == run.step() || stands_out && is_in_past(event)

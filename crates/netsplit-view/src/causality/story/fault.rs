@@ -35,7 +35,7 @@ impl<'a> Fault<'a> {
     pub(super) fn all(run: &'a dyn Run) -> Vec<Self> {
         let script = Vec::from_iter(run.script().iter().take(run.applied()).cloned().map(Entry::from));
         let lasting = fault::so_far(run);
-        whole_faults_of(&script, run.graph().is_some())
+        whole_faults_of(&script, run.map().is_some())
             .iter()
             .filter_map(|entries| Self::of(run, *entries.first()?, &lasting))
             .collect()

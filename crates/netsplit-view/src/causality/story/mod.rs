@@ -12,7 +12,6 @@ mod losses;
 
 use std::collections::BTreeMap;
 
-use netsplit_sim::describe::Tone;
 use netsplit_sim::event::Event;
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::{NodeId, Step};
@@ -136,6 +135,6 @@ fn ending(run: &dyn Run) -> Vec<&Event> {
 /// The event that made this server a leader, if it is running and leads at the cursor.
 fn election(run: &dyn Run, server: NodeId) -> Option<&Event> {
     let (since, role) = run.roles(server).iter().rfind(|(since, _)| since.step <= run.step())?;
-    let leads = run.about().roles.get(usize::from(*role))?.tone == Tone::Lead;
+    let leads = run.facts().is_leader(*role);
     run.event(since.step).filter(|_| leads && run.status(server) == Status::Up)
 }

@@ -2,6 +2,7 @@
 
 use netsplit_scenarios::measure::FaultPeriod;
 use netsplit_sim::conditions::regions::Regions;
+use netsplit_sim::describe::graph::MapRun;
 use netsplit_sim::extension::Target;
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
@@ -59,7 +60,8 @@ fn victims(target: &Target, what: &Intervention, run: &dyn Run, regions: &Region
             say!("the leader's region").to_owned(),
         ),
         Target::PartOf(id)
-            if let Some(group) = run.graph().as_ref().and_then(|graph| graph.group_of(*id)) =>
+            if let Some(group) =
+                run.map().map(MapRun::graph).as_ref().and_then(|graph| graph.group_of(*id)) =>
         {
             (None, graph::names::protected(&group.name))
         }

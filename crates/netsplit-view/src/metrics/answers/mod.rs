@@ -17,6 +17,7 @@ use netsplit_checkers::measures::Quantile;
 use netsplit_scenarios::measure::query::Query;
 use netsplit_scenarios::measure::{Measurements, Period, Selection, experiment};
 use netsplit_sim::conditions::regions::Regions;
+use netsplit_sim::describe::graph::MapRun;
 use netsplit_sim::id::{NodeId, Topology};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
@@ -67,7 +68,8 @@ impl Answers {
                 .map(|id| (id, graph::named(run, id.to_string())))
                 .collect(),
             routes: run
-                .graph()
+                .map()
+                .map(MapRun::graph)
                 .iter()
                 .flat_map(|graph| graph.named_routes())
                 .map(|(_, name)| name.to_owned())

@@ -76,7 +76,7 @@ pub fn recent(run: &dyn Run, order: Order) -> Vec<RequestLine> {
 /// The request that a selected message or operation belongs to.
 pub fn selected(run: &dyn Run, selection: Selection) -> Option<u32> {
     match selection {
-        Selection::Message(id) => run.request_of(id),
+        Selection::Message(id) => run.map()?.request_of(id),
         Selection::Operation(invoked) => {
             let index = run.history().binary_search_by_key(&invoked, |row| row.invoked.step).ok()?;
             Some(number(run.memory().operations_forgotten, index))

@@ -11,9 +11,9 @@ use super::super::markup::{Anchor, Markup, Tag, circle, path, rect, text};
 use super::DrawContext;
 use crate::svg::measure::Weight;
 
-pub(super) fn draw(markup: &mut Markup, ground: &DrawContext, dot: &Dot, word: Option<&str>) {
+pub(super) fn draw(markup: &mut Markup, ground: &DrawContext, dot: &Dot, is_lie: bool, word: Option<&str>) {
     let (theme, radius) = (ground.theme, ground.sizes.dot);
-    let colour = if dot.is_lie() { theme.colour(Role::Ink) } else { theme.tone(dot.tone) };
+    let colour = if is_lie { theme.colour(Role::Ink) } else { theme.tone(dot.tone) };
     let dying = dot.look == DotLook::Dying;
     markup.group(Tag::new("g").at(ground.board.to_px(dot.at)).opacity(dot.fade), |markup| {
         if dot.count == 1 && dot.look != DotLook::Held {
@@ -24,7 +24,7 @@ pub(super) fn draw(markup: &mut Markup, ground: &DrawContext, dot: &Dot, word: O
         let inside = Tag::new("g").opacity(if dying { 0.45 } else { 1.0 });
         markup.group(inside, |markup| match word {
             Some(word) => pill(markup, ground, word, colour),
-            None => disc(markup, ground, dot, colour),
+            None => disc(markup, ground, dot, is_lie, colour),
         });
         if dying {
             let reach = |turn: f64| direction(turn) * (radius * 1.15);
@@ -49,7 +49,7 @@ fn pill(markup: &mut Markup, ground: &DrawContext, word: &str, colour: &str) {
 }
 
 /// A filled disc for a message in flight, a ring for a duplicate, and two rings for a held message.
-fn disc(markup: &mut Markup, ground: &DrawContext, dot: &Dot, colour: &str) {
+fn disc(markup: &mut Markup, ground: &DrawContext, dot: &Dot, is_lie: bool, colour: &str) {
     let (theme, radius) = (ground.theme, ground.sizes.dot);
     let hollow = matches!(dot.look, DotLook::Duplicate | DotLook::Held);
     if hollow {
@@ -62,7 +62,7 @@ fn disc(markup: &mut Markup, ground: &DrawContext, dot: &Dot, colour: &str) {
     }
     if radius >= 6.0 {
         let letter = text(Point::new(0.0, radius * 0.38), Anchor::Middle).font(radius * 1.08, Weight::Strong);
-        let on_disc = if dot.is_lie() { Role::Stage } else { Role::OnMessage };
+        let on_disc = if is_lie { Role::Stage } else { Role::OnMessage };
         let ink = theme.colour(if hollow { Role::Ink } else { on_disc });
         markup.words(letter.fill(ink), dot.letter.encode_utf8(&mut [0; 4]));
     }

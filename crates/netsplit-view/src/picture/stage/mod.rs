@@ -57,7 +57,7 @@ pub(super) fn draw(markup: &mut Markup, subject: &Subject<'_>, options: &Options
                 content.picture.nodes.iter().map(|node| ground.node(node, subject.run)).collect()
             }
             Layer::Clients => content.picture.clients.iter().map(|client| ground.client(client)).collect(),
-            Layer::Sides => place.iter().flat_map(|place| drawn_wall::sides(place, board)).collect(),
+            Layer::Sides => place.iter().flat_map(drawn_wall::sides).collect(),
             Layer::Messages => {
                 dots(markup, subject, &ground);
                 continue;
@@ -94,22 +94,21 @@ impl DrawContext {
     }
 
     fn node(&self, picture: &NodePicture, run: &dyn Run) -> Content {
-        let sizes = &self.sizes;
+        let (sizes, facts) = (&self.sizes, self.content.facts(picture.id));
         let left = picture.timer.map_or(0.0, |timer| timer.left(run.now()));
         let door = self.content.picture.walls.iter().any(|wall| wall.doors.contains(&picture.id));
         let content = vec![
-            Content::List(node::face(picture, sizes)),
-            Content::List(node::round(picture, sizes, left, door)),
-            self.content
-                .labels
-                .of(picture.id)
-                .map_or(Content::Nothing, |label| store::store_at(&picture.store, label.offset, sizes.cell)),
+            Content::List(node::outline_and_name(picture, facts, sizes)),
+            Content::List(node::surroundings(picture, facts, sizes, left, door)),
+            self.content.labels.of(picture.id).map_or(Content::Nothing, |label| {
+                store::store_at(&picture.store, facts, label.offset, sizes.cell)
+            }),
         ];
         let class = [
             Some("node"),
             Some(tone_class(picture.role.tone)),
             node::state(picture.status),
-            node::liar(picture),
+            facts.class(),
             self.content.values.class(picture.id),
             self.content.standby.contains(&picture.id).then_some("is-standby"),
         ];
@@ -137,7 +136,7 @@ fn words_place(ground: &DrawContext) -> WordsPlace<'_> {
     WordsPlace::around(
         &ground.content.labels,
         &ground.content.picture,
-        &ground.content.picture.sides,
+        &ground.content.sides,
         &lines,
         &ground.board,
     )
@@ -168,5 +167,5 @@ fn dots(markup: &mut Markup, subject: &Subject<'_>, ground: &DrawContext) {
     Flights::new(run, scene).dots(run, scene, run.now(), Motion::Glide, &mut dots);
     dots.iter()
         .filter(|dot| dot.fade > 0.0)
-        .for_each(|dot| dot::draw(markup, ground, dot, dot.word(run, scene, &dots)));
+        .for_each(|dot| dot::draw(markup, ground, dot, run.is_lie(dot.id), dot.word(run, scene, &dots)));
 }

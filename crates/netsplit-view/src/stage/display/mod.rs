@@ -63,7 +63,7 @@ pub struct Drawing {
 
 /// The part that has to be loaded before this run's stage can be drawn, if any.
 pub fn missing_part(run: &dyn Run) -> Option<Missing> {
-    run.graph().and_then(|_| GRAPHS.missing()).or_else(|| run.presentation().and_then(|_| DISPLAYS.missing()))
+    run.map().and_then(|_| GRAPHS.missing()).or_else(|| run.presentation().and_then(|_| DISPLAYS.missing()))
 }
 
 /// Puts a plan into the scene's layout, if the run has a presentation.

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use netsplit_scenarios::document::sketch::{Sketch, WallShape};
 use netsplit_sim::conditions::regions::Regions;
-use netsplit_sim::describe::graph::Graph;
+use netsplit_sim::describe::graph::{Graph, MapRun};
 use netsplit_sim::id::{Link, NodeId};
 use netsplit_sim::run::Run;
 
@@ -52,7 +52,7 @@ fn remembered<Key: PartialEq, Value: Clone>(
 }
 
 pub(super) fn fit(run: &dyn Run, scene: &mut Scene) {
-    let Some(graph) = run.graph() else { return };
+    let Some(graph) = run.map().map(MapRun::graph) else { return };
     let diagram = DIAGRAMS.with(|memo| {
         remembered(memo, (scene.size, graph, scene.layout.regions().cloned()), |(size, graph, regions)| {
             Rc::new(Diagram::new(graph.clone(), run.topology(), regions.as_ref(), *size))

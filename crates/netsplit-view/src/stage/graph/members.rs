@@ -54,7 +54,8 @@ fn server(run: &dyn Run, scene: &Scene, diagram: &Diagram, id: NodeId) -> NodePi
     }
 }
 
-/// What a member shows: its role's letter where roles matter, and else the number that its name has, if any.
+/// What a member shows: its role's letter in a cluster, or where a colour would be the only cue; and else the number
+/// that its name has, if any.
 fn mark(diagram: &Diagram, id: NodeId, role: RolePicture) -> Option<String> {
     let group = diagram.graph.group_of(id).filter(|_| diagram.sizes.node >= LEGIBLE)?;
     if id.is_client() || group.cluster > 1 || role.tone != Tone::Plain {

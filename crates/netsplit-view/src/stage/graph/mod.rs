@@ -22,7 +22,7 @@ mod picking;
 
 /// Why the groups that have lost some of their members so far could not make up for them.
 pub(crate) fn weaknesses(run: &dyn Run) -> Vec<String> {
-    let Some(graph) = run.graph() else { return Vec::new() };
+    let Some(graph) = run.map().map(MapRun::graph) else { return Vec::new() };
     let has_failed = |id: &NodeId| {
         run.script()[..run.applied()].iter().any(|entry| match &entry.what {
             Intervention::Crash(other, _) | Intervention::Pause(other) => other == id,
@@ -41,7 +41,7 @@ mod tests;
 mod tiers;
 
 use netsplit_parts::{LazyPart, lazy};
-use netsplit_sim::describe::graph::Graph;
+use netsplit_sim::describe::graph::{Graph, MapRun};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
@@ -100,7 +100,7 @@ pub fn named(run: &dyn Run, mut text: String) -> String {
 
 /// Like [`named`], in place.
 pub fn rename(run: &dyn Run, text: &mut String) {
-    if let (Some(graph), Ok(graphs)) = (run.graph(), GRAPHS.get()) {
+    if let (Some(graph), Ok(graphs)) = (run.map().map(MapRun::graph), GRAPHS.get()) {
         *text = (graphs.named)(&graph, text);
     }
     display::rename(run, text);

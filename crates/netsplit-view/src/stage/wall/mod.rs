@@ -12,6 +12,9 @@ use super::layout::{Layout, StageSize};
 use super::scene::Sketches;
 use crate::geometry::{self, Point};
 
+#[expect(deprecated)]
+pub use crate::compat::stage::{is_off_stage, turned_towards};
+
 /// A side of a wall.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Side {
@@ -190,17 +193,6 @@ pub fn turned(sketch: &Sketch, size: StageSize, angle: f64) -> Sketch {
     mapped(sketch, |p| size.to_stage(size.to_px(p).turned(middle, angle)))
 }
 
-/// The wall rotated about its middle so that the dragged handle points at `to`.
-#[deprecated(note = "use `turned`")]
-pub fn turned_towards(sketch: &Sketch, size: StageSize, handle: HandleKind, to: Point) -> Sketch {
-    let Some(held) = handles(sketch).into_iter().find(|h| h.kind == handle) else {
-        return sketch.clone();
-    };
-    let middle = size.to_px(middle(sketch));
-    let angle = |p: Point| (size.to_px(p).y - middle.y).atan2(size.to_px(p).x - middle.x);
-    turned(sketch, size, angle(to) - angle(held.at))
-}
-
 /// The wall with the direction of its cut reversed.
 pub fn flipped(sketch: &Sketch) -> Sketch {
     Sketch { flipped: !sketch.flipped, ..sketch.clone() }
@@ -219,13 +211,6 @@ pub fn with_door_toggled(sketch: &Sketch, node: NodeId) -> Sketch {
 fn mapped(sketch: &Sketch, place: impl Fn(Point) -> Point) -> Sketch {
     let path = points(sketch).into_iter().map(place).map(|p| (per_mille(p.x), per_mille(p.y)));
     Sketch { path: path.collect(), ..sketch.clone() }
-}
-
-/// Returns whether a wall has been dragged off the stage, which removes it.
-#[deprecated(note = "use `Board::is_off`")]
-pub fn is_off_stage(sketch: &Sketch) -> bool {
-    let path = extended_path(sketch);
-    !path.windows(2).any(|pair| geometry::clipped(pair[0], pair[1], -10.0).is_some())
 }
 
 /// What a handle does.

@@ -29,7 +29,7 @@ pub(super) fn draw(form: &Form, session: &Session) -> Html {
     let (record, about) = (session.record(), session.run().about());
     let spread: fn(&mut RunRecord, Regions) =
         if about.functions.is_empty() { RunRecord::spread_over } else { load_setup::spread_with_load };
-    let has_leader = fault_rules::targets(record, about).contains(&Target::LeaderRegion);
+    let has_leader = fault_rules::targets(record, &session.run().facts()).contains(&Target::LeaderRegion);
     let regions = record.regions();
     let is_chosen = |preset: &Preset| regions.is_some_and(|regions| preset.is(regions));
     let none = form.does(|record| record.set_condition(Condition::Regions(Regions::default())));

@@ -23,7 +23,7 @@ const LISTED: usize = 10;
 pub(crate) fn section(app: &AppHandle, model: &Model) -> Html {
     let session = model.session();
     let (record, run) = (session.record(), session.run());
-    let targets = fault_rules::targets(record, run.about());
+    let targets = fault_rules::targets(record, &run.facts());
     let usual = targets.first().map(|target| fault_rules::usual(record, target.clone()));
     let form = |rule: &FaultRule, is_new: bool| {
         html! { <RuleForm app={app.clone()} rule={rule.clone()} targets={targets.clone()} {is_new} /> }

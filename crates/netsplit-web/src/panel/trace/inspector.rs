@@ -13,11 +13,12 @@ use crate::widgets::drawing::drawn;
 pub(crate) fn details(props: &DetailsProps) -> Html {
     props.app.read(|model| {
         let run = model.session().run();
+        let Some(map) = run.map() else { return Html::default() };
         match props.selection {
             Some(Selection::Node(id)) if !id.is_client() && run.topology().contains(id) => {
-                series(charts(&run.series(id)))
+                series(charts(&map.series(id)))
             }
-            Some(Selection::Message(id)) if run.request_of(id).is_some() => way_to_trace(props),
+            Some(Selection::Message(id)) if map.request_of(id).is_some() => way_to_trace(props),
             Some(Selection::Operation(_)) => way_to_trace(props),
             _ => Html::default(),
         }

@@ -143,7 +143,8 @@ impl Shown {
 }
 
 fn read_trace(run: &dyn Run, request: u32) -> Option<Waterfall> {
-    let (graph, traces) = (run.graph()?, run.traces(request..=request));
+    let map = run.map()?;
+    let (graph, traces) = (map.graph(), map.traces(request..=request));
     netsplit_view::panels::trace::waterfall::waterfall(&graph, traces.first()?, run.now())
 }
 

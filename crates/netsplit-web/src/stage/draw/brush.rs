@@ -158,12 +158,13 @@ impl Brush {
         for dot in self.dots.iter().filter(|dot| dot.fade > 0.0) {
             let fade = dot.fade * if self.dim.is_lit(dot.id) { 1.0 } else { DIM };
             let at = self.board.to_px(dot.at);
+            let is_lie = run.is_lie(dot.id);
             if self.motion == Motion::Glide && dot.count == 1 && dot.look != DotLook::Held {
-                tail(context, at, dot.heading, radius, self.colours.dot(dot).0, fade);
+                tail(context, at, dot.heading, radius, self.colours.dot(dot, is_lie).0, fade);
             }
             let dying = dot.look == DotLook::Dying;
             context.set_global_alpha(fade * if dying { 0.45 } else { 1.0 });
-            self.discs.draw(context, dot, dot.word(run, &self.scene, &self.dots), at, &self.colours);
+            self.discs.draw(context, dot, is_lie, dot.word(run, &self.scene, &self.dots), at, &self.colours);
             if dying {
                 context.set_global_alpha(fade);
                 cross(context, at, radius * 1.15, &self.colours.wall);

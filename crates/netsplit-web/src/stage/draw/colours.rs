@@ -100,8 +100,8 @@ impl Colours {
     }
 
     /// The colours of a message's disc and of the letter on it.
-    pub fn dot(&self, dot: &Dot) -> (&str, &str) {
-        if dot.is_lie() {
+    pub fn dot(&self, dot: &Dot, is_lie: bool) -> (&str, &str) {
+        if is_lie {
             (self.ink.as_str(), self.stage.as_str())
         } else {
             (self.tone(dot.tone), self.on_message.as_str())

@@ -21,7 +21,7 @@ pub struct Discs {
 }
 
 /// The values that determine a disc's appearance.
-type Kind = (char, Tone, DotLook, Option<&'static str>);
+type Kind = (char, Tone, DotLook, bool, Option<&'static str>);
 
 /// Smaller discs have no room for a letter.
 const LEAST_WITH_LETTER: f64 = 6.0;
@@ -45,15 +45,16 @@ impl Discs {
         &mut self,
         context: &CanvasRenderingContext2d,
         dot: &Dot,
+        is_lie: bool,
         word: Option<&'static str>,
         at: Point,
         colours: &Colours,
     ) {
-        let kind = (dot.letter, dot.tone, dot.look, word);
+        let kind = (dot.letter, dot.tone, dot.look, is_lie, word);
         let place = match self.known.iter().position(|(known, _)| *known == kind) {
             Some(place) => place,
             None => {
-                let Some(canvas) = self.drawn(dot, word, colours) else { return };
+                let Some(canvas) = self.drawn(dot, is_lie, word, colours) else { return };
                 self.known.push((kind, canvas));
                 self.known.len() - 1
             }
@@ -78,8 +79,14 @@ impl Discs {
             .map(|side| (side * self.ratio).ceil().clamp(1.0, 1_024.0) as u32)
     }
 
-    fn drawn(&self, dot: &Dot, word: Option<&str>, colours: &Colours) -> Option<HtmlCanvasElement> {
-        let (fill, on_fill) = colours.dot(dot);
+    fn drawn(
+        &self,
+        dot: &Dot,
+        is_lie: bool,
+        word: Option<&str>,
+        colours: &Colours,
+    ) -> Option<HtmlCanvasElement> {
+        let (fill, on_fill) = colours.dot(dot, is_lie);
         let canvas = window()?.document()?.create_element("canvas").ok()?;
         let canvas: HtmlCanvasElement = canvas.dyn_into().ok()?;
         let [width, height] = self.pixels(word);

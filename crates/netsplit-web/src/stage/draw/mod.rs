@@ -16,7 +16,7 @@ use netsplit_view::drawing::layers::Layer;
 use netsplit_view::drawing::{region, wall as drawing};
 use netsplit_view::geometry::Point;
 use netsplit_view::stage::link_picture::LinkPicture;
-use netsplit_view::stage::wall_picture::{SideText, WallPicture};
+use netsplit_view::stage::wall_picture::{SideLabel, WallPicture};
 use yew::prelude::{Html, html};
 
 use self::client::{ClientProps, client};
@@ -153,8 +153,8 @@ impl Layers<'_> {
     }
 
     /// What each side can do: for the wall in progress if there is one, otherwise for the active walls.
-    fn sides(&self) -> &[SideText] {
-        if self.look.ghost.is_some() { &self.look.sides } else { &self.shown.content.picture.sides }
+    fn sides(&self) -> &[SideLabel] {
+        if self.look.ghost.is_some() { &self.look.sides } else { &self.shown.content.sides }
     }
 
     fn words_about_sides(&self) -> Html {
@@ -167,7 +167,7 @@ impl Layers<'_> {
         walls.extend(self.look.ghost.iter().map(|(lines, ..)| lines.line.clone()));
         let place =
             WordsPlace::around(&self.shown.content.labels, &self.shown.content.picture, sides, &walls, board);
-        drawn(drawing::sides(&place, board))
+        drawn(drawing::sides(&place))
     }
 
     /// The dragged message: its position, its remaining path, and when it would arrive.
@@ -199,7 +199,8 @@ impl Layers<'_> {
         let standby = self.shown.content.standby.contains(&id);
         let door = self.shown.content.picture.walls.iter().any(|wall| wall.doors.contains(&id));
         html! {
-            <Node key={id.to_string()} picture={picture.clone()} at={controller.board.to_px(picture.at)} {door}
+            <Node key={id.to_string()} picture={picture.clone()} facts={self.shown.content.facts(id).clone()}
+                at={controller.board.to_px(picture.at)} {door}
                 sizes={controller.scene.layout.sizes(controller.scene.size)} selected={self.is_selected(id)}
                 group={self.look.groups.get(&id).copied()} stop={self.is_tab(GripName::Node(id))}
                 dim={self.shown.dim.nodes.contains(&id)} {standby} value={self.shown.content.values.class(id)}

@@ -4,6 +4,7 @@ use netsplit_view::drawing::node as drawing;
 use netsplit_view::drawing::store::store_at;
 use netsplit_view::geometry::Point;
 use netsplit_view::stage::layout::Sizes;
+use netsplit_view::stage::node_picture::NodeFacts;
 use netsplit_view::stage::node_picture::NodePicture;
 use yew::prelude::{Html, Properties, classes, component, html};
 
@@ -45,6 +46,8 @@ impl Group {
 pub struct NodeProps {
     /// The server.
     pub picture: NodePicture,
+    /// What its drawing needs to know besides.
+    pub facts: NodeFacts,
     /// Its position, in pixels.
     pub at: Point,
     /// The offset of its data, if there is room for that.
@@ -70,12 +73,12 @@ pub struct NodeProps {
 /// A server.
 #[component]
 pub fn Node(props: &NodeProps) -> Html {
-    let NodeProps { picture, sizes, .. } = props;
+    let NodeProps { picture, facts, sizes, .. } = props;
     let class = classes!(
         "node",
         tone::class(picture.role.tone),
         drawing::state(picture.status),
-        drawing::liar(picture),
+        facts.class(),
         props.value,
         props.selected.then_some("is-selected"),
         props.dim.then_some("is-dim"),
@@ -87,7 +90,7 @@ pub fn Node(props: &NodeProps) -> Html {
         <g {class} transform={svg::translate(props.at)} data-grip={grip.clone()}>
             { face(props, grip) }
             // The timer's arc is animated outside the component tree.
-            { drawn(drawing::round(picture, sizes, 0.0, props.door)) }
+            { drawn(drawing::surroundings(picture, facts, sizes, 0.0, props.door)) }
             // In a card, the halo shows the side; a letter would cover the neighbors.
             if let Some(group) = props.group.filter(|_| !sizes.is_tight()) {
                 <g class="node-group" transform={svg::translate(Point::new(0.0, -1.39 * sizes.node))}>
@@ -95,7 +98,7 @@ pub fn Node(props: &NodeProps) -> Html {
                     <text y="4">{ group.letter() }</text>
                 </g>
             }
-            { props.store_at.map(|offset| part(store_at(&picture.store, offset, sizes.cell))) }
+            { props.store_at.map(|offset| part(store_at(&picture.store, facts, offset, sizes.cell))) }
         </g>
     }
 }
@@ -103,7 +106,7 @@ pub fn Node(props: &NodeProps) -> Html {
 /// The focusable part: the outline and the name. The label describes everything else about the server, so the
 /// rest is drawn beside this element rather than inside it (WCAG 2.5.3).
 fn face(props: &NodeProps, grip: String) -> Html {
-    let NodeProps { picture, sizes, .. } = props;
+    let NodeProps { picture, facts, sizes, .. } = props;
     let (halo, hit) = if sizes.is_tight() {
         (sizes.node * 1.3, sizes.node * 1.3)
     } else {
@@ -114,7 +117,7 @@ fn face(props: &NodeProps, grip: String) -> Html {
             tabindex={if props.stop { "0" } else { "-1" }} aria-label={named(&picture.accessible, props.dim)}>
             <circle class="node-halo" r={svg::num(halo)} />
             <circle class="node-hit" r={svg::num(hit)} />
-            { drawn(drawing::face(picture, sizes)) }
+            { drawn(drawing::outline_and_name(picture, facts, sizes)) }
         </g>
     }
 }

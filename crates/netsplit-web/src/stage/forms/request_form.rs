@@ -41,7 +41,7 @@ impl RequestOptions {
     /// Returns the options for this run.
     pub fn of(run: &dyn Run) -> Self {
         let About { functions, replica_choice, .. } = *run.about();
-        Self { topology: run.topology(), functions, replica_choice, deletes: run.about().has_deletes() }
+        Self { topology: run.topology(), functions, replica_choice, deletes: run.facts().has_deletes() }
     }
 }
 

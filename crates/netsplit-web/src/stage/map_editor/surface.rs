@@ -80,7 +80,7 @@ impl Editor {
     fn with<T>(&self, look: impl FnOnce(Drawn<'_>) -> Option<T>) -> Option<T> {
         let SurfaceProps { app, scene, board, .. } = &self.props;
         app.read(|model| {
-            let graph = model.session().run().graph()?;
+            let graph = model.session().run().map()?.graph();
             look(Drawn { graph: &graph, diagram: scene.layout.diagram()?, board: *board })
         })
     }

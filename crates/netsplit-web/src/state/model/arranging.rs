@@ -38,7 +38,7 @@ impl Model {
             task,
             is_presenting: ui.is_presenting,
             is_comparing: self.sides.versus.is_some(),
-            is_map: self.sides.active.run().graph().is_some(),
+            is_map: self.sides.active.run().map().is_some(),
             has_summary: ui.summary.is_some(),
             hides_verdicts: self.lesson.is_some() && self.keeps_verdict(),
             has_tabs: available().any(|panel| Some(panel) != task.panel()),

@@ -17,7 +17,7 @@ impl Model {
         {
             let layout = self.sides.active.layout();
             let group = Vec::from_iter(layout.members(layout.drawn_as(node)));
-            let is_map = self.sides.active.run().graph().is_some();
+            let is_map = self.sides.active.run().map().is_some();
             return self.apply(Msg::set_up(move |record| {
                 // The lines on a map belong to another layout than the record's.
                 if !is_map {

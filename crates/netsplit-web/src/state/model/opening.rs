@@ -238,7 +238,7 @@ impl Model {
         let scenario = self.sides.active.scenario();
         // A classic is there to be watched, and its tab leads to the code.
         let is_classic = code::is_unedited_classic(scenario)
-            && gallery::gallery().iter().any(|item| item.title == scenario.title && item.path != code::NEW);
+            && scenario.origin().is_some_and(|item| item.path != code::NEW);
         let shows_code = is_text && (!is_classic || self.options.panels.is_some());
         self.ui.side = match self.ui.side {
             Some(panel) if shows_code && panel != Panel::Lesson => Some(Panel::Code),
@@ -246,8 +246,7 @@ impl Model {
             side => side,
         };
         // A phone shows no panel by itself, but a new protocol is nothing without its editor.
-        let is_new =
-            gallery::find(code::NEW).is_some_and(|new| new.title == self.sides.active.scenario().title);
+        let is_new = scenario.is_from(code::NEW);
         let is_wanted = self.ui.frame == Frame::Beside || (is_new && self.ui.has_sheet());
         if shows_code && is_wanted && self.options.fills_window() && !self.ui.is_presenting {
             self.ui.sheet = Some(Panel::Code);
@@ -300,7 +299,7 @@ impl Ui {
 
     /// The log and the traces share a place, and a run has only one of them.
     pub(super) fn swap_log_and_traces(&mut self, session: &Session) {
-        let there = if session.run().graph().is_some() { Panel::Traces } else { Panel::Log };
+        let there = if session.run().map().is_some() { Panel::Traces } else { Panel::Log };
         for place in [&mut self.drawer, &mut self.sheet] {
             if matches!(place, Some(Panel::Log | Panel::Traces)) {
                 *place = Some(there);

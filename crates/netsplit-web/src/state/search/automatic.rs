@@ -7,7 +7,6 @@ use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::edit::code;
 use netsplit_scenarios::exercise::Exercise;
-use netsplit_scenarios::gallery;
 use netsplit_sim::describe::ParamValue;
 
 use super::job::Job;
@@ -38,7 +37,7 @@ fn is_own_script(scenario: &Scenario) -> bool {
     // The parameter of a classic holds its name instead of its text.
     let text = code::text(scenario).map(|text| ParamValue::Name(text.into_owned()));
     let has_text = code::param(scenario).and_then(|name| scenario.params.get(name)) == text.as_ref();
-    has_text && gallery::gallery().iter().all(|item| item.title != scenario.title)
+    has_text && scenario.origin().is_none()
 }
 
 /// The search for any failure of this subject.

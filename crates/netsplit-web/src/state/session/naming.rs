@@ -109,10 +109,7 @@ fn by_script(record: &RunRecord, other: &RunRecord, run: &dyn Run) -> Option<Str
 fn done(what: &Intervention, run: &dyn Run) -> String {
     match what {
         Intervention::SetWall(_, cuts) => say!("wall {groups}", groups = groups::words(cuts, run.topology())),
-        other => {
-            let told = intervention_text::told(other, run, false);
-            told.trim_end_matches('.').split(':').next().unwrap_or_default().to_owned()
-        }
+        other => intervention_text::told(other, run, false).trim_end_matches('.').to_owned(),
     }
 }
 

@@ -5,6 +5,7 @@ mod edge;
 mod figures;
 mod symbol;
 
+use netsplit_sim::describe::graph::MapRun;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
 
@@ -25,7 +26,7 @@ pub struct Drawing {
 }
 
 pub(super) fn draw(run: &dyn Run, diagram: &Diagram, board: &Board) -> Drawing {
-    let (activity, graph) = (run.activity(), &diagram.graph);
+    let (activity, graph) = (run.map().map(MapRun::activity).unwrap_or_default(), &diagram.graph);
     let arrows = diagram.arrows.iter().map(|arrow| {
         edge::edge(arrow, graph, &activity.edges.get(arrow.edge).cloned().unwrap_or_default(), diagram.form)
     });

@@ -74,7 +74,7 @@ impl Model {
         let needs_all = self.lesson.is_some() && self.options.panels.is_none();
         let panels = if needs_all { Panels::All } else { self.options.shown_panels() };
         let panels = panels.with(Panel::Lesson, self.lesson.is_some() && wanted(Panel::Lesson));
-        let panels = if self.sides.active.run().graph().is_some() {
+        let panels = if self.sides.active.run().map().is_some() {
             let has_traces = panels.has(Panel::Traces) || panels.has(Panel::Log);
             panels.with(Panel::Traces, has_traces).with(Panel::Log, false)
         } else {

@@ -1,4 +1,8 @@
-//! The released paths of modules that are in a folder. Code in this workspace uses the full path.
+//! What exists only because it has been released: deprecated items, and the old paths of modules that are in a folder.
+#![allow(deprecated)]
+
+pub(crate) mod drawing;
+pub(crate) mod stage;
 
 pub use crate::causality::{cone, divergence, story};
 pub use crate::metrics::answers;

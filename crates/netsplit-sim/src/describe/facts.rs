@@ -1,0 +1,124 @@
+//! What other code needs to know of a protocol in order to decide something.
+
+/// What the entries of a protocol's [`About`](super::About) mean. That description is for display, so changing a
+/// colour, a letter or a sentence there changes no run and no verdict.
+///
+/// ```
+/// use netsplit_sim::describe::Facts;
+///
+/// const LEADER: u16 = 2;
+/// let facts = Facts::default().with_leaders([LEADER]);
+/// assert!(facts.has_leaders() && facts.is_leader(LEADER) && !facts.has_deletes());
+/// ```
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Facts {
+    leaders: Vec<u16>,
+    candidates: Vec<u16>,
+    liars: Vec<u16>,
+    requests: Vec<u8>,
+    refusals: Vec<u16>,
+    liveness: Vec<u16>,
+    client_params: &'static [&'static str],
+    has_deletes: bool,
+}
+
+impl Facts {
+    /// Sets the roles that lead. A fault for “the leader” strikes a server in one of them.
+    #[must_use]
+    pub fn with_leaders(self, roles: impl IntoIterator<Item = u16>) -> Self {
+        Self { leaders: Vec::from_iter(roles), ..self }
+    }
+
+    /// Sets the roles that ask for votes.
+    #[must_use]
+    pub fn with_candidates(self, roles: impl IntoIterator<Item = u16>) -> Self {
+        Self { candidates: Vec::from_iter(roles), ..self }
+    }
+
+    /// Sets the roles that do not follow the protocol.
+    #[must_use]
+    pub fn with_liars(self, roles: impl IntoIterator<Item = u16>) -> Self {
+        Self { liars: Vec::from_iter(roles), ..self }
+    }
+
+    /// Sets the kinds of message that carry a client's request. A service time for requests applies to them.
+    #[must_use]
+    pub fn with_requests(self, kinds: impl IntoIterator<Item = u8>) -> Self {
+        Self { requests: Vec::from_iter(kinds), ..self }
+    }
+
+    /// Sets the rules with which a server refuses an order.
+    #[must_use]
+    pub fn with_refusals(self, rules: impl IntoIterator<Item = u16>) -> Self {
+        Self { refusals: Vec::from_iter(rules), ..self }
+    }
+
+    /// Sets the liveness properties. All others are safety properties.
+    #[must_use]
+    pub fn with_liveness(self, properties: impl IntoIterator<Item = u16>) -> Self {
+        Self { liveness: Vec::from_iter(properties), ..self }
+    }
+
+    /// Sets the parameters that may differ between clients, instead of between servers.
+    #[must_use]
+    pub fn with_client_params(self, client_params: &'static [&'static str]) -> Self {
+        Self { client_params, ..self }
+    }
+
+    /// Sets whether clients can [delete](crate::history::Operation::delete).
+    #[must_use]
+    pub fn with_deletes(self, has_deletes: bool) -> Self {
+        Self { has_deletes, ..self }
+    }
+
+    /// Whether any role leads.
+    pub fn has_leaders(&self) -> bool {
+        !self.leaders.is_empty()
+    }
+
+    /// Whether any role asks for votes.
+    pub fn has_candidates(&self) -> bool {
+        !self.candidates.is_empty()
+    }
+
+    /// Whether this role leads.
+    pub fn is_leader(&self, role: u16) -> bool {
+        self.leaders.contains(&role)
+    }
+
+    /// Whether this role asks for votes.
+    pub fn is_candidate(&self, role: u16) -> bool {
+        self.candidates.contains(&role)
+    }
+
+    /// Whether a server in this role does not follow the protocol.
+    pub fn is_liar(&self, role: u16) -> bool {
+        self.liars.contains(&role)
+    }
+
+    /// The kinds of message that carry a client's request.
+    pub fn requests(&self) -> &[u8] {
+        &self.requests
+    }
+
+    /// Whether this rule's sentence is the reason why an order is not carried out.
+    pub fn is_refusal(&self, rule: u16) -> bool {
+        self.refusals.contains(&rule)
+    }
+
+    /// Whether this property is a liveness property.
+    pub fn is_liveness(&self, property: u16) -> bool {
+        self.liveness.contains(&property)
+    }
+
+    /// Whether the parameter with this name belongs to clients.
+    pub fn is_client_param(&self, name: &str) -> bool {
+        self.client_params.contains(&name)
+    }
+
+    /// Whether clients can delete.
+    pub fn has_deletes(&self) -> bool {
+        self.has_deletes
+    }
+}

@@ -1,0 +1,114 @@
+//! The facts that change during a run. [`NodeView`] and [`SideView`] have only texts, which stored expectations quote.
+
+use std::borrow::Cow;
+
+use super::{LogPanel, NodeView, Panel, SideView};
+use crate::id::NodeId;
+
+/// What the texts of a server's [`NodeView`] mean.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ServerFacts {
+    /// Its term, ballot or view. Candidates in the same election have the same one.
+    pub round: Option<u64>,
+    /// A shorter badge, for where the whole one does not fit.
+    pub brief_badge: Option<String>,
+    /// `x=A`, if the server is running and that says all that it stores.
+    pub only_value: Option<String>,
+    /// The log entries of the view that are not writes, by index.
+    pub entries: Vec<(u64, EntryKind)>,
+    /// The log positions that it keeps track of.
+    pub positions: Vec<LogPosition>,
+}
+
+impl ServerFacts {
+    /// The facts of a server that marks only its own log. `kind` is asked about each index that the view shows.
+    pub fn of_log(id: NodeId, view: &NodeView, kind: impl Fn(u64) -> Option<EntryKind>) -> Self {
+        let cells = view.logs().flat_map(|log| &log.entries);
+        let marks = view.logs().flat_map(LogPanel::positions);
+        Self {
+            entries: cells.filter_map(|cell| Some((cell.index, kind(cell.index)?))).collect(),
+            positions: marks
+                .map(|mark| LogPosition { name: mark.label.clone().into(), on: id, index: mark.index })
+                .collect(),
+            ..Self::default()
+        }
+    }
+}
+
+impl NodeView {
+    pub(crate) fn logs(&self) -> impl Iterator<Item = &LogPanel> {
+        self.panels.iter().filter_map(|panel| if let Panel::Log(log) = panel { Some(log) } else { None })
+    }
+}
+
+/// A log entry that is not a write.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum EntryKind {
+    /// A read.
+    Read {
+        /// The name of its key.
+        key: String,
+    },
+    /// An entry without a command.
+    NoOp,
+    /// It stands for all entries up to its index, which a snapshot has replaced.
+    Snapshot,
+}
+
+/// A position in a log, as one server sees it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LogPosition {
+    /// `commit`, `match`.
+    pub name: Cow<'static, str>,
+    /// The server whose log it is in. A leader also keeps positions in its followers' logs.
+    pub on: NodeId,
+    /// The index of the entry; zero is before the first.
+    pub index: u64,
+}
+
+/// What a group of servers can do without the others.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SideFacts {
+    /// The parts of its label.
+    pub words: SideWords,
+    /// Whether the group can make progress.
+    pub able: bool,
+}
+
+/// The parts of a side's label, which a narrow stage shows apart.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum SideWords {
+    /// `2 of 5` and `cannot commit`.
+    Counted(String, String),
+    /// `can read` and `cannot write`.
+    Two(String, String),
+    /// A label that cannot be divided.
+    One(String),
+}
+
+impl SideFacts {
+    /// A side with this share of the servers, and what it can do.
+    pub fn counted(share: String, ability: &str, able: bool) -> Self {
+        Self { words: SideWords::Counted(share, ability.to_owned()), able }
+    }
+
+    /// The label in one or two lines.
+    pub fn lines(&self) -> Vec<String> {
+        match &self.words {
+            SideWords::Counted(share, ability) => vec![format!("{share}:"), ability.clone()],
+            SideWords::Two(first, second) => vec![format!("{first},"), second.clone()],
+            SideWords::One(text) => vec![text.clone()],
+        }
+    }
+
+    /// The label in one line.
+    pub fn text(&self) -> String {
+        self.lines().join(" ")
+    }
+}
+
+impl From<SideFacts> for SideView {
+    fn from(side: SideFacts) -> Self {
+        Self { text: side.text(), able: side.able }
+    }
+}
