@@ -94,6 +94,7 @@ pub use message::{
 pub use object::{Object, Reconciliation, Stored};
 pub use properties::QuorumProperties;
 pub use ring::{Homes, Position, Ring, Token};
+pub(crate) use rpc::Rpc;
 pub use server::Server;
 pub use store::Store;
 pub use variant::QuorumReplication;

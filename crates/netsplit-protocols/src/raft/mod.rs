@@ -106,6 +106,7 @@ pub use client::{Client, Pending};
 pub use config::{Backtracking, Config, Flaws, ReadMode};
 pub use contact::Contact;
 pub use disk::{Disk, Write};
+pub(crate) use disk::{Storage, StorageWrite};
 pub use entry::{Command, Entries, Entry, Payload};
 pub use leadership::{Leadership, PendingRead, Progress};
 pub use lease::Lease;
@@ -115,6 +116,7 @@ pub use message::{
     RequestVoteReply,
 };
 pub use properties::RaftProperties;
+pub(crate) use rpc::Rpc;
 pub use server::{Role, Server};
 pub use state_machine::StateMachine;
 pub use types::{LogIndex, Round, Serial, Term};

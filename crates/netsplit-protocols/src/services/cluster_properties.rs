@@ -8,6 +8,7 @@ use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::{NodeId, Topology};
 use netsplit_sim::note::{self, Note, node};
 use netsplit_sim::property::Properties;
+use netsplit_sim::protocol::Protocol;
 use netsplit_sim::world::World;
 
 use super::Services;
@@ -16,8 +17,8 @@ use super::cluster::Hosted;
 use super::disk::Disk;
 use crate::kit::cluster::Cluster;
 use crate::kit::findings::Report;
-use crate::quorum_replication::{QuorumProperties, QuorumReplication};
-use crate::raft::{Raft, RaftProperties};
+use crate::quorum_replication::{DeployedQuorums, QuorumProperties, QuorumReplication};
+use crate::raft::{DeployedRaft, Raft, RaftProperties};
 
 /// The observer of each shard, by its first server.
 #[derive(Clone, Debug, Default, Footprint)]
@@ -31,12 +32,12 @@ impl ClusterProperties {
     pub(super) fn check(&mut self, world: &World<Services>, id: NodeId, report: &mut Report<'_>) {
         let (members, position) = world.config().shard_of(id);
         let (guest, mut found) = (NodeId::server(position), Vec::new());
-        let about = if let Some(shard) = Shard::<Raft>::new(world, members) {
-            shard.observer(&mut self.raft).check(&shard, guest, &mut found);
-            Raft::about()
-        } else if let Some(shard) = Shard::<QuorumReplication>::new(world, members) {
-            shard.observer(&mut self.quorum).check(&shard, guest, &mut found);
-            QuorumReplication::about()
+        let about = if let Some(shard) = Shard::<DeployedRaft>::new(world, members) {
+            shard.observer::<Raft, _>(&mut self.raft).check(&shard, guest, &mut found);
+            DeployedRaft::about()
+        } else if let Some(shard) = Shard::<DeployedQuorums>::new(world, members) {
+            shard.observer::<QuorumReplication, _>(&mut self.quorum).check(&shard, guest, &mut found);
+            DeployedQuorums::about()
         } else {
             return;
         };
@@ -50,9 +51,9 @@ impl ClusterProperties {
 /// A violation in its protocol's words, with the servers numbered as in the map.
 fn in_map(about: &'static About, violation: &Violation, members: &[NodeId]) -> Note {
     let mut note = violation.note;
-    let placeholders = about.rules[usize::from(note.rule)].sentence.split('{').skip(1);
-    for (value, _) in note.args.iter_mut().zip(placeholders).filter(|(_, kind)| kind.starts_with("node}")) {
-        *value = node(members[usize::from(NodeId::from_raw(*value as u16).index())]);
+    for place in about.node_arguments(note.rule) {
+        let guest = NodeId::from_raw(note.args[place] as u16);
+        note.args[place] = node(members[usize::from(guest.index())]);
     }
     let (title, how) =
         (about.spoken().properties[usize::from(violation.property)].title, about.spoken().sentence(&note));
@@ -75,8 +76,11 @@ where
         Some(Self { world, members, config: Q::configs(wiring)?.everybody() })
     }
 
-    fn observer<'o, O: Properties<Q>>(&self, observers: &'o mut BTreeMap<NodeId, O>) -> &'o mut O {
-        observers.entry(self.members[0]).or_insert_with(|| O::new(self.config, self.topology()))
+    fn observer<'o, P: Protocol, O: Properties<P>>(&self, observers: &'o mut BTreeMap<NodeId, O>) -> &'o mut O
+    where
+        Self: Cluster<P>,
+    {
+        observers.entry(self.members[0]).or_insert_with(|| O::new(self.config(), self.topology()))
     }
 
     fn host(&self, guest: NodeId) -> NodeId {
@@ -84,31 +88,36 @@ where
     }
 }
 
-impl<Q: Hosted> Cluster<Q> for Shard<'_, Q>
-where
-    Disk: Contains<Q::Disk>,
-{
-    fn topology(&self) -> Topology {
-        Topology { servers: self.members.len() as u16, clients: 0 }
-    }
+/// Properties read a cluster as its released type, whose parameters and disk are part of the hosted one's.
+macro_rules! cluster {
+    ($hosted:ty as $released:ty, $contents:expr) => {
+        impl Cluster<$released> for Shard<'_, $hosted> {
+            fn topology(&self) -> Topology {
+                Topology { servers: self.members.len() as u16, clients: 0 }
+            }
 
-    fn config(&self) -> &Q::Config {
-        self.config
-    }
+            fn config(&self) -> &<$released as Protocol>::Config {
+                &self.config.0
+            }
 
-    fn server(&self, id: NodeId) -> Option<&Q::Server> {
-        Q::server_in(self.world.server(self.host(id))?)
-    }
+            fn server(&self, id: NodeId) -> Option<&<$released as Protocol>::Server> {
+                <$hosted>::server_in(self.world.server(self.host(id))?)
+            }
 
-    fn disk(&self, id: NodeId) -> &Q::Disk {
-        self.world.disk(self.host(id)).part()
-    }
+            fn disk(&self, id: NodeId) -> &<$released as Protocol>::Disk {
+                $contents(self.world.disk(self.host(id)).part())
+            }
 
-    fn durable(&self, id: NodeId) -> &Q::Disk {
-        self.world.durable(self.host(id)).part()
-    }
+            fn durable(&self, id: NodeId) -> &<$released as Protocol>::Disk {
+                $contents(self.world.durable(self.host(id)).part())
+            }
 
-    fn incarnation(&self, id: NodeId) -> u32 {
-        self.world.incarnation(self.host(id))
-    }
+            fn incarnation(&self, id: NodeId) -> u32 {
+                self.world.incarnation(self.host(id))
+            }
+        }
+    };
 }
+
+cluster!(DeployedRaft as Raft, crate::raft::Storage::contents);
+cluster!(DeployedQuorums as QuorumReplication, std::convert::identity);

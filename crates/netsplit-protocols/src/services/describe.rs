@@ -28,8 +28,8 @@ use super::message::{Message, Status};
 use super::user::User;
 use super::{Services, cluster, graph, traces};
 use crate::kit::shown::{field, shown_operation};
-use crate::quorum_replication::QuorumReplication;
-use crate::raft::Raft;
+use crate::quorum_replication::DeployedQuorums;
+use crate::raft::DeployedRaft;
 
 impl Describe for Services {
     fn about() -> &'static About {
@@ -69,8 +69,8 @@ impl Describe for Services {
     ) -> NodeView {
         let raft = up.and_then(|up| up.raft.server.as_deref());
         let quorum = up.and_then(|up| up.quorum.server.as_deref());
-        let guest = cluster::view::<Raft>(config, id, raft, disk, window)
-            .or_else(|| cluster::view::<QuorumReplication>(config, id, quorum, disk, window));
+        let guest = cluster::view::<DeployedRaft>(config, id, raft, disk, window)
+            .or_else(|| cluster::view::<DeployedQuorums>(config, id, quorum, disk, window));
         let own = || NodeView {
             fields: up.map(|up| fields(up, config, disk.live)).unwrap_or_default(),
             ..NodeView::default()
@@ -95,9 +95,11 @@ impl Describe for Services {
     fn message(message: &Message) -> MessageView {
         let kind = message.kind();
         let title = match message {
-            Message::Raft(envelope) => return MessageView { kind, ..Raft::message(&envelope.message) },
+            Message::Raft(envelope) => {
+                return MessageView { kind, ..DeployedRaft::message(&envelope.message) };
+            }
             Message::Quorum(envelope) => {
-                return MessageView { kind, ..QuorumReplication::message(&envelope.message) };
+                return MessageView { kind, ..DeployedQuorums::message(&envelope.message) };
             }
             Message::Request(request) => {
                 say!(

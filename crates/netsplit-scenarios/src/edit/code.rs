@@ -140,10 +140,10 @@ pub fn sentence_in_story(run: &dyn Run, note: &Note) -> String {
 #[doc(hidden)]
 pub fn nodes_of(run: &dyn Run, note: &Note) -> Vec<NodeId> {
     if is_script(run) {
-        conventions::nodes_in(&run.about().sentence(note))
-    } else {
-        run.about().nodes_of(note)
+        return conventions::nodes_in(&run.about().sentence(note));
     }
+    let places = run.about().node_arguments(note.rule).into_iter();
+    places.map(|place| NodeId::from_raw(note.args[place] as u16)).collect()
 }
 
 /// Whether a note is a line that a script has printed.

@@ -1,5 +1,7 @@
 //! Formats notes, values, keys and nodes for display.
 
+use std::collections::BTreeSet;
+
 use netsplit_words::say;
 
 use crate::history::Value;
@@ -21,14 +23,13 @@ impl About {
         render(&self.rules[usize::from(note.rule)].sentence.replace("value}", "plain}"), &note.args)
     }
 
-    /// The nodes that a note is about: the values of its rule's `{node}` placeholders.
+    /// Which values of this rule's notes are nodes. Its placeholders declare their types.
     #[doc(hidden)]
-    pub fn nodes_of(&self, note: &Note) -> Vec<NodeId> {
-        let forms = self.rules[usize::from(note.rule)].sentence.split('{').skip(1);
+    pub fn node_arguments(&self, rule: u16) -> BTreeSet<usize> {
+        let forms = self.rules[usize::from(rule)].sentence.split('{').skip(1);
         let forms = forms.filter_map(|rest| Some(rest.split_once('}')?.0));
         let placeholders = forms.enumerate().map(|(next, form)| placed(form).unwrap_or((next, form)));
-        let nodes = placeholders.filter(|(_, form)| *form == "node");
-        nodes.filter_map(|(place, _)| Some(NodeId::from_raw(*note.args.get(place)? as u16))).collect()
+        placeholders.filter(|(place, form)| *form == "node" && *place < 4).map(|(place, _)| place).collect()
     }
 }
 
