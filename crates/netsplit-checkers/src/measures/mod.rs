@@ -8,6 +8,8 @@ mod answers;
 mod ending;
 mod latency;
 mod nines;
+#[doc(hidden)]
+pub mod read_version;
 mod staleness;
 mod throughput;
 

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use hdrhistogram::Histogram;
 
 use super::Span;
+use super::read_version::{ReadVersion, Write};
 use crate::history::{History, Key, Operation, Outcome, Request, Row, Time, Value};
 
 /// The staleness of one read. If two writes overlapped, their order is unknown and neither counts as newer,
@@ -26,19 +27,21 @@ pub struct Staleness {
     times: Histogram<u64>,
 }
 
-/// A write whose value a read may have returned.
-struct Version<'a> {
-    value: &'a Value,
-    called: Time,
-    acknowledged: Option<Time>,
-}
-
 /// The writes of a key, sorted in two ways so that a read need not scan all of them.
 #[derive(Default)]
 struct Versions<'a> {
-    by_value: Vec<Version<'a>>,
-    /// The acknowledgement time and call time of each write.
-    by_acknowledgement: Vec<(Time, Time)>,
+    by_value: Vec<(&'a Value, Write)>,
+    by_acknowledgement: Vec<(Time, Write)>,
+}
+
+impl Versions<'_> {
+    fn of(&self, value: &Value) -> impl Iterator<Item = Write> {
+        let from = self.by_value.partition_point(|(written, _)| *written < value);
+        self.by_value[from..]
+            .iter()
+            .take_while(move |(written, _)| *written == value)
+            .map(|(_, write)| *write)
+    }
 }
 
 impl Stale {
@@ -62,13 +65,14 @@ fn versions_of(history: &History) -> BTreeMap<Key, Versions<'_>> {
             Some((at, Outcome::Ok(_))) => Some(*at),
             _ => None,
         };
-        let (of_key, called) = (versions.entry(operation.key).or_default(), operation.called);
-        of_key.by_value.push(Version { value, called, acknowledged });
-        of_key.by_acknowledgement.extend(acknowledged.map(|at| (at, called)));
+        let (of_key, write) =
+            (versions.entry(operation.key).or_default(), Write { called: operation.called, acknowledged });
+        of_key.by_value.push((value, write));
+        of_key.by_acknowledgement.extend(acknowledged.map(|at| (at, write)));
     }
     for of_key in versions.values_mut() {
-        of_key.by_value.sort_unstable_by_key(|version| version.value);
-        of_key.by_acknowledgement.sort_unstable();
+        of_key.by_value.sort_unstable_by_key(|(value, _)| *value);
+        of_key.by_acknowledgement.sort_unstable_by_key(|(at, _)| *at);
     }
     versions
 }
@@ -77,49 +81,18 @@ fn of_read(row: Row, read: &Operation, versions: &Versions<'_>) -> Option<Stale>
     let (Request::Read, Some((returned, Outcome::Ok(Some(value))))) = (&read.request, &read.returned) else {
         return None;
     };
-    // Among siblings, or among several writes of the same value, the freshest counts.
-    let freshest = candidates(value, &versions.by_value, *returned).into_iter().max()?;
-    let stale = staleness(read.called, freshest, &versions.by_acknowledgement);
-    Some(Stale { read: row, versions: stale.0, time: stale.1 })
-}
-
-/// The acknowledgement time of each version that the read may have returned.
-fn candidates(value: &Value, versions: &[Version<'_>], returned: Time) -> Vec<Acknowledged> {
-    let written = |value: &Value| {
-        let from = versions.partition_point(|version| version.value < value);
-        let writers = versions[from..].iter().take_while(|version| version.value == value);
-        let writers = writers.filter(|version| version.called <= returned);
-        writers.map(|version| version.acknowledged.map_or(Acknowledged::Never, Acknowledged::At)).collect()
+    let (values, is_empty) = match value {
+        Value::Many(siblings) => (siblings.iter().copied().map(Value::Number).collect(), siblings.is_empty()),
+        value => (vec![value.clone()], *value == Value::Absent),
     };
-    match value {
-        Value::Absent => {
-            let mut all: Vec<_> = written(value);
-            all.push(Acknowledged::Initially);
-            all
-        }
-        Value::Many(siblings) if siblings.is_empty() => vec![Acknowledged::Initially],
-        Value::Many(siblings) => {
-            siblings.iter().flat_map(|sibling| written(&Value::Number(*sibling))).collect::<Vec<_>>()
-        }
-        value => written(value),
-    }
-}
-
-/// When a version was acknowledged. Later means fresher.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Acknowledged {
-    Initially,
-    At(Time),
-    Never,
-}
-
-/// The staleness (k, t) of a read that was called at `called` and returned `version`.
-fn staleness(called: Time, version: Acknowledged, writes: &[(Time, Time)]) -> (u64, Span) {
-    let is_later = |time: &Time| Acknowledged::At(*time) > version;
-    let from = writes.partition_point(|(at, _)| !is_later(at));
-    let between = writes[from..].iter().take_while(|(at, _)| *at < called);
-    let mut newer = between.filter(|(_, began)| is_later(began));
-    newer.next().map_or((0, Span(0)), |(since, _)| (1 + newer.count() as u64, Span(called.0 - since.0)))
+    let version = ReadVersion::of(values.iter().flat_map(|value| versions.of(value)), is_empty, *returned)?;
+    let writes = &versions.by_acknowledgement;
+    let later = &writes[writes.partition_point(|(at, _)| !version.precedes(*at))..];
+    let between = later.iter().take_while(|(at, _)| *at < read.called);
+    let mut newer = between.filter(|(_, write)| version.is_replaced_by(*write, read.called));
+    let (versions, time) =
+        newer.next().map_or((0, 0), |(since, _)| (1 + newer.count() as u64, read.called.0 - since.0));
+    Some(Stale { read: row, versions, time: Span(time) })
 }
 
 impl Default for Staleness {

@@ -1,5 +1,8 @@
-//! Recognises stale reads for the labels of clients. The checkers load later than the stage, and read whole histories.
+//! Marks stale reads in the labels of clients, by the checkers' definition. It looks only at recent operations, because
+//! it runs while the stage is drawn.
 
+use netsplit_checkers::history::Time;
+use netsplit_checkers::measures::read_version::{ReadVersion, Write};
 use netsplit_sim::history::{Function, OpRow, Outcome, Value};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::Intervention;
@@ -10,29 +13,38 @@ const LOOKED_BACK: usize = 2_000;
 /// So many operations after a wall are searched for the first stale read.
 const LOOKED_AHEAD: usize = 60;
 
-/// Whether all that a read returned had been overwritten: another write began after its writes had ended, and was
-/// acknowledged before the read began.
+/// Whether a read has returned a version that had been replaced.
 pub(super) fn is_stale(run: &dyn Run, read: &OpRow) -> bool {
-    let Some((end, outcome @ (Outcome::Ok(_) | Outcome::Many(_)))) =
-        read.returned_by(run.step()).filter(|_| read.operation.is_read())
-    else {
+    let Some((end, outcome)) = read.returned_by(run.step()).filter(|_| read.operation.is_read()) else {
         return false;
     };
-    let earlier = &run.history()[..run.history().partition_point(|row| row.invoked <= end)];
-    let writes = earlier.iter().rev().take(LOOKED_BACK).filter(|row| {
-        row.operation.key == read.operation.key
-            && matches!(row.operation.function, Function::Write | Function::Cas)
-    });
-    let precedes = |write: &OpRow, other: &OpRow| matches!(write.returned, Some((at, Outcome::Ok(_))) if at.time < other.invoked.time);
-    let Some(newest) = writes.clone().find(|write| precedes(write, read)) else { return false };
-    let mut sources = writes
-        .filter(|write| match (&outcome, write.operation.value) {
-            (Outcome::Many(all), Value::Number(number)) => all.contains(&number),
-            (seen, written) => *seen == Outcome::Ok(written),
-        })
-        .peekable();
-    (sources.peek().is_some() || outcome == Outcome::Ok(Value::Absent))
-        && sources.all(|source| precedes(source, newest))
+    let is_empty = match &outcome {
+        Outcome::Ok(value) => *value == Value::Absent,
+        Outcome::Many(siblings) => siblings.is_empty(),
+        Outcome::Fail | Outcome::Info => return false,
+    };
+    let earlier = &run.history()[..run.history().partition_point(|row| row.invoked.time <= end.time)];
+    let of_key = earlier.iter().rev().take(LOOKED_BACK).filter(|row| row.operation.key == read.operation.key);
+    let is_returned = |row: &&OpRow| match (&outcome, row.operation.value) {
+        (Outcome::Many(all), Value::Number(number)) => all.contains(&number),
+        (seen, written) => *seen == Outcome::Ok(written),
+    };
+    let sources = of_key.clone().filter(is_returned).filter_map(|row| write(run, row));
+    ReadVersion::of(sources, is_empty, Time(end.time.0)).is_some_and(|version| {
+        let mut writes = of_key.filter_map(|row| write(run, row));
+        writes.any(|write| version.is_replaced_by(write, Time(read.invoked.time.0)))
+    })
+}
+
+/// `None` for any other operation, and for a write that has been refused.
+fn write(run: &dyn Run, row: &OpRow) -> Option<Write> {
+    matches!(row.operation.function, Function::Write | Function::Cas).then_some(())?;
+    let acknowledged = match row.returned_by(run.step()) {
+        Some((_, Outcome::Fail)) => return None,
+        Some((at, Outcome::Ok(_) | Outcome::Many(_))) => Some(Time(at.time.0)),
+        Some((_, Outcome::Info)) | None => None,
+    };
+    Some(Write { called: Time(row.invoked.time.0), acknowledged })
 }
 
 /// A client's first stale read since the latest wall was raised, as long as a wall stands.
@@ -42,4 +54,33 @@ pub(crate) fn first_behind_wall(run: &dyn Run, client: NodeId) -> Option<&OpRow>
     run.walls().first()?;
     let since = &run.history()[run.history().partition_point(|row| row.invoked.time < raised)..];
     since.iter().take(LOOKED_AHEAD).find(|row| row.client == client && is_stale(run, row))
+}
+
+#[cfg(test)]
+mod tests {
+    use netsplit_checkers::measures::Stale;
+    use netsplit_scenarios::gallery;
+    use netsplit_scenarios::open::open;
+    use netsplit_scenarios::registry::judge;
+
+    use super::is_stale;
+
+    #[test]
+    fn the_stage_marks_the_reads_that_the_metrics_count() {
+        let mut stale = 0;
+        let stores = gallery::gallery().iter().map(|item| (item.path, item.record().expect("it opens")));
+        for (path, mut record) in stores.filter(|(_, it)| it.scenario.params.contains_key("reconciliation")) {
+            for seed in 0..3 {
+                record.set_seed(seed);
+                let mut run = open(&record).expect("it runs");
+                run.run_until(run.until(), 5_000).expect("it goes on");
+                let counted = Stale::reads(&judge::history(&*run, run.step()).expect("it is kept"));
+                let counted = Vec::from_iter(counted.iter().filter(|it| it.versions > 0).map(|it| it.read));
+                let marked = (0..run.history().len()).filter(|row| is_stale(&*run, &run.history()[*row]));
+                assert_eq!(Vec::from_iter(marked), counted, "{path}, seed {seed}");
+                stale += counted.len();
+            }
+        }
+        assert!(stale > 50, "only {stale} reads are stale");
+    }
 }
