@@ -5,8 +5,8 @@
 
 #![warn(missing_docs)]
 
-pub mod availability;
 pub mod causal;
+mod compat;
 pub mod convergence;
 pub mod generated;
 pub mod history;
@@ -21,8 +21,4 @@ pub mod session;
 pub mod verdict;
 pub mod words;
 
-/// The old name of [`generated`].
-#[deprecated(note = "renamed to `generated`")]
-pub mod made {
-    pub use super::generated::*;
-}
+pub use compat::*;

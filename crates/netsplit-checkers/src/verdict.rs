@@ -194,13 +194,7 @@ impl Consistency {
         claims
     }
 
-    /// All claims except [`Consistency::Regular`], strongest first.
-    #[deprecated(note = "use `Consistency::of`, which lists all possible claims")]
-    pub fn all(model: Model) -> [Self; 7] {
-        Self::but_regular(model)
-    }
-
-    fn but_regular(model: Model) -> [Self; 7] {
+    pub(crate) fn but_regular(model: Model) -> [Self; 7] {
         [
             Self::Linearizable(model),
             Self::Sequential(model),

@@ -1,4 +1,5 @@
 //! Tests of convergence, lost writes and availability.
+#![expect(deprecated, reason = "a released module must keep working")]
 
 use std::collections::BTreeMap;
 

@@ -38,6 +38,7 @@
 
 #[doc(hidden)]
 pub mod batch;
+mod compat;
 pub mod curve;
 pub mod find;
 pub mod grade;

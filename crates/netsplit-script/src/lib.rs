@@ -41,6 +41,7 @@
 
 mod calls;
 pub mod classics;
+mod compat;
 mod contract;
 pub mod data;
 mod draws;
@@ -73,6 +74,5 @@ pub use names::Names;
 pub use script::Script;
 pub use turn::{Effect, Turn};
 
-/// The old name of [`ScriptError`].
-#[deprecated(note = "renamed to `ScriptError`")]
-pub type Mistake = ScriptError;
+#[expect(deprecated)]
+pub use crate::compat::Mistake;

@@ -10,6 +10,9 @@ use crate::hints;
 use crate::library::METERED;
 use crate::library::portable::without_hashes;
 
+#[expect(deprecated)]
+pub use crate::compat::Mistake;
+
 /// A compile-time or run-time error in a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScriptError {
@@ -167,7 +170,3 @@ fn plain(message: &str) -> String {
     let mut letters = message.trim_end_matches('.').chars();
     letters.next().map_or_else(String::new, |first| first.to_lowercase().chain(letters).collect())
 }
-
-/// The old name of [`ScriptError`].
-#[deprecated(note = "renamed to `ScriptError`")]
-pub type Mistake = ScriptError;

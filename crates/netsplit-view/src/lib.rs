@@ -6,11 +6,12 @@
 //! | module | what it holds |
 //! |---|---|
 //! | [`mod@format`] | numbers, times and lists as text |
+//! | `finding` | the one type of verdict, which [`summary`] exports |
 //! | [`tokens`] | font sizes and lengths from the style sheets |
 //! | [`geometry`] | points, polylines and sides |
 //! | [`svg`] | elements, paths, colours and text widths |
 //! | [`stage`] | where nodes, links, walls and messages are, what they show, and what they are called |
-//! | [`text`] | events, interventions, conditions and verdicts in words |
+//! | [`text`] | events, interventions and conditions in words |
 //! | [`causality`] | causal cones, the story of a failure, and where two runs diverge |
 //! | [`timeline`] | marks, and faults as bands |
 //! | [`history`] | the client history as intervals |
@@ -32,6 +33,7 @@ mod compat;
 pub mod drawing;
 #[doc(hidden)]
 pub mod explanation;
+mod finding;
 pub mod format;
 pub mod geometry;
 pub mod history;

@@ -21,7 +21,6 @@ use netsplit_view::stage::display::DISPLAYS;
 use netsplit_view::stage::graph::GRAPHS;
 use netsplit_view::stage::scene::Scene;
 use netsplit_view::summary::{self, Summary};
-use netsplit_view::text::outcome::Outcome;
 use yew::Html;
 use yew::html::Scope;
 
@@ -96,7 +95,7 @@ parts! {
     CHECKERS: Checkers = checkers in dialogs {
         search: fn(&mut Model, bool, GoesOn<'_>) -> bool = Model::search,
         summary: fn(&LiveResults, &dyn Run, &RunRecord) -> Summary = LiveResults::summary,
-        outcome: fn(&dyn Run, &RunRecord) -> Outcome = summary::outcome,
+        outcome: fn(&dyn Run, &RunRecord) -> summary::Finding = summary::outcome,
         verdicts: fn(&Summary, &AppHandle, Side) -> Html = stage::verdicts::verdicts,
         learn: fn(&mut Model, GoesOn<'_>) -> bool = Model::learn,
         missing: fn(&Goals, usize) -> Vec<String> = Goals::missing,

@@ -46,18 +46,6 @@ impl Model {
         Self::Mutex,
     ];
 
-    /// All models except [`Model::Siblings`].
-    #[deprecated(note = "use `Model::EVERY`, which has all of them")]
-    pub const ALL: [Self; 7] = [
-        Self::Register,
-        Self::CasRegister,
-        Self::KeyValue,
-        Self::Counter,
-        Self::Set,
-        Self::Queue,
-        Self::Mutex,
-    ];
-
     /// The corresponding single-value model.
     pub(crate) fn of_one_value(self) -> Self {
         if self == Self::Siblings { Self::Register } else { self }

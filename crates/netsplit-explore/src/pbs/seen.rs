@@ -4,6 +4,9 @@ use netsplit_sim::time::SimDuration;
 
 use crate::tally::Tally;
 
+#[expect(deprecated)]
+pub use crate::compat::Seen;
+
 /// One trial: a write to a fresh key, and a read that starts t after the write returns.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Trial {
@@ -77,10 +80,6 @@ impl TrialResults {
         Estimate { value: at(middle), low: at(middle - spread), high: at(middle + spread) }
     }
 }
-
-/// The old name of [`TrialResults`].
-#[deprecated(note = "renamed to `TrialResults`")]
-pub type Seen = TrialResults;
 
 #[cfg(test)]
 mod tests {

@@ -7,7 +7,7 @@ use crate::edn::{Datum, Form, Place};
 
 /// Parses objects one at a time, so that a long history is never in memory as a whole parse tree.
 #[derive(Debug)]
-pub(super) struct Objects<'a> {
+pub(crate) struct Objects<'a> {
     rest: &'a str,
     at: Place,
     /// Whether a bracket encloses all objects.
@@ -17,7 +17,7 @@ pub(super) struct Objects<'a> {
 }
 
 impl<'a> Objects<'a> {
-    pub(super) fn of(text: &'a str) -> Self {
+    pub(crate) fn of(text: &'a str) -> Self {
         let mut objects =
             Self { rest: text, at: Place { line: 1, column: 1 }, within: false, other_lines: 0 };
         objects.skip_blank();
@@ -29,7 +29,7 @@ impl<'a> Objects<'a> {
     }
 
     /// The next object and its start position; `None` at the end.
-    pub(super) fn advance(&mut self) -> Result<Option<(Place, Json)>, BadHistory> {
+    pub(crate) fn advance(&mut self) -> Result<Option<(Place, Json)>, BadHistory> {
         self.skip_blank();
         if self.within && self.rest.starts_with(']') {
             self.pass(1);

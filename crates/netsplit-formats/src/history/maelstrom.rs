@@ -9,7 +9,7 @@ use serde_json::Value as Json;
 
 use super::bad::{BadHistory, Reason};
 use super::half::{Fields, RawRow};
-use super::json::{Objects, datum};
+use super::json::datum;
 use crate::edn::{Datum, Form, Place};
 
 /// Error codes that mean the operation definitely did not happen.
@@ -17,14 +17,8 @@ const DEFINITE: [i64; 9] = [1, 10, 11, 12, 14, 20, 21, 22, 30];
 /// Setup messages that a client sends before its first request.
 const SET_UP: [&str; 2] = ["init", "topology"];
 
-/// Returns whether the input consists of messages.
-#[deprecated(note = "`read` recognises the format by itself")]
-pub fn is_messages(text: &str) -> bool {
-    matches!(Objects::of(text).advance(), Ok(Some((_, first))) if is_message(&first))
-}
-
 /// Returns whether an object is a message rather than a row.
-pub(super) fn is_message(object: &Json) -> bool {
+pub(crate) fn is_message(object: &Json) -> bool {
     object.get("dest").is_some() || object.get("body").is_some()
 }
 

@@ -39,10 +39,10 @@ pub(crate) mod form;
 mod function;
 mod guess;
 mod half;
-mod json;
+pub(crate) mod json;
 mod keyed;
 mod log_line;
-mod maelstrom;
+pub(crate) mod maelstrom;
 mod nemesis;
 mod pairing;
 mod remarks;
@@ -58,15 +58,12 @@ use half::{RawRow, RowOrigin};
 use json::Objects;
 use keyed::Keying;
 use maelstrom::Clients;
-#[expect(deprecated, reason = "its path is released")]
-pub use maelstrom::is_messages;
 pub use nemesis::Band;
 use nemesis::Nemesis;
 use pairing::Pairing;
 
-/// The old name of [`ExportHistory`].
-#[deprecated(note = "renamed to `ExportHistory`")]
-pub type Told<'a> = ExportHistory<'a>;
+#[expect(deprecated)]
+pub use crate::compat::{Found, Told, is_messages};
 
 /// A parsed history, with the data needed to display it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -252,7 +249,3 @@ impl Clock {
         })
     }
 }
-
-/// The old name of [`ParsedHistory`].
-#[deprecated(note = "renamed to `ParsedHistory`")]
-pub type Found = ParsedHistory;

@@ -64,13 +64,6 @@ impl RunRecord {
         self.script.iter().filter(|entry| !entry.muted).map(Entry::scheduled).collect()
     }
 
-    /// Maps an index in the kernel's schedule to the position in `script`.
-    #[deprecated(note = "use its inverse, `number_of`")]
-    pub fn position_of(&self, scheduled: usize) -> Option<usize> {
-        let mut heard = (0..self.script.len()).filter(|index| !self.script[*index].muted);
-        heard.nth(scheduled)
-    }
-
     /// Maps a position in `script` to the index in the kernel's schedule; `None` if the entry is muted.
     pub fn number_of(&self, position: usize) -> Option<usize> {
         let muted = self.script.get(position)?.muted;

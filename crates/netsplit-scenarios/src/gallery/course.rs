@@ -2,6 +2,9 @@
 
 use netsplit_words::word;
 
+#[expect(deprecated)]
+pub use crate::compat::deprecated::CHAPTERS;
+
 /// The chapters, each with the topics that lessons and scenarios name.
 pub const ALL_CHAPTERS: &[(&str, &[&str])] = &[
     (word!("Basics"), &["Start here", "Basics", "Fallacies"]),
@@ -23,13 +26,6 @@ pub const ALL_CHAPTERS: &[(&str, &[&str])] = &[
     (word!("Real incidents"), &["Incidents"]),
     (word!("Write your own"), &["Write your own"]),
 ];
-
-/// The chapters without those on services, peers and incidents. Its length is part of its type, so it cannot grow.
-#[deprecated(note = "use `ALL_CHAPTERS`")]
-pub const CHAPTERS: [(&str, &[&str]); 12] = {
-    let [a, b, c, d, e, f, g, h, i, j, k, .., last] = *ALL_CHAPTERS else { unreachable!() };
-    [a, b, c, d, e, f, g, h, i, j, k, last]
-};
 
 /// Lessons for readers who are new to the field. Each builds on the previous ones.
 pub const FOR_BEGINNERS: [&str; 6] =

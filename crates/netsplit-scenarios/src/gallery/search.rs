@@ -1,29 +1,7 @@
 //! Keyword search for scenarios and lessons, including common terms that their titles do not contain.
 
-/// A search query. Every word in it must match.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[deprecated(note = "the gallery ranks its results instead; `also_called` has the synonyms")]
-pub struct Wanted {
-    words: Vec<String>,
-}
-
 #[expect(deprecated)]
-impl Wanted {
-    /// Parses space-separated words, ignoring case.
-    pub fn new(words: &str) -> Self {
-        Self { words: words.split_whitespace().map(str::to_lowercase).collect() }
-    }
-
-    /// Whether each word occurs in one of `texts` or in the synonyms for `name`. Plurals match too: `shards`
-    /// finds `shard`.
-    pub fn finds(&self, name: &str, texts: &[&str]) -> bool {
-        let mut all: Vec<String> = texts.iter().map(|text| text.to_lowercase()).collect();
-        all.extend(also_called(name).map(str::to_owned));
-        let stands = |word: &str| all.iter().any(|text| text.contains(word));
-        let one_stands = |word: &str| word.strip_suffix('s').is_some_and(|one| one.len() > 2 && stands(one));
-        self.words.iter().all(|word| stands(word) || one_stands(word))
-    }
-}
+pub use crate::compat::deprecated::Wanted;
 
 /// The synonyms for the scenario or lesson with this name.
 pub fn also_called(name: &str) -> impl Iterator<Item = &'static str> {
@@ -75,13 +53,6 @@ mod tests {
         ] {
             assert!(found(words).iter().take(4).any(|found| *found == name), "{words}: {:?}", found(words));
         }
-    }
-
-    #[test]
-    #[expect(deprecated)]
-    fn an_exact_query_needs_every_word() {
-        assert!(Wanted::new("Stale reads").finds("", &["A stale read"]));
-        assert!(!Wanted::new("stale zebra").finds("", &["A stale read"]));
     }
 
     /// Queries, each with a result that it must find.

@@ -44,6 +44,9 @@ use crate::document::error::OpenError;
 pub use content::{Block, Goal, Lesson, Predict, Question, Span};
 pub use control::Control;
 
+#[expect(deprecated)]
+pub use crate::compat::deprecated::{deed, may};
+
 /// A lesson as listed in the gallery.
 #[derive(Debug)]
 pub struct LessonItem {
@@ -163,16 +166,4 @@ pub fn find(name: &str) -> Result<&'static LessonItem, LessonError> {
         name: crate::document::error::clip(name),
         nearest: crate::gallery::nearest_of(name, LESSONS.iter().map(|item| item.name)).join(", "),
     })
-}
-
-/// The old name of [`action`].
-#[deprecated(note = "renamed to `action`")]
-pub mod deed {
-    pub use super::action::{Change, Done, LessonAction as Deed, perform};
-}
-
-/// The old name of [`allowed_changes`].
-#[deprecated(note = "renamed to `allowed_changes`")]
-pub mod may {
-    pub use super::allowed_changes::AllowedChanges as May;
 }

@@ -24,6 +24,9 @@ use crate::link::fragment::{Fragment, Source};
 use crate::open::open;
 use crate::pausing::finish;
 
+#[expect(deprecated)]
+pub use crate::compat::deprecated::Asked;
+
 /// The result for one goal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Checked {
@@ -202,7 +205,3 @@ fn departure(run: &mut dyn Run, seen: Option<(Step, Fingerprint)>) -> Result<Opt
     let departure = seen.departure(&Fingerprint::take(run, step)?, step);
     Ok(departure.map(|_| say!("when replayed here, the run differs from the one that its author saw")))
 }
-
-/// The old name of [`CheckRequest`].
-#[deprecated(note = "renamed to `CheckRequest`")]
-pub type Asked = CheckRequest;

@@ -36,7 +36,7 @@ struct Stamp {
 
 /// Watches a run for goals being met.
 pub struct Watch {
-    run: Box<dyn Run>,
+    pub(crate) run: Box<dyn Run>,
     scenario: Scenario,
     tally: Tally,
     wanted: Vec<WatchedGoal>,
@@ -94,12 +94,6 @@ impl Watch {
             self.tally.count_event(&*self.run, step);
             self.look();
         }
-    }
-
-    /// Walks to the end of the run.
-    #[deprecated(note = "use `walk`")]
-    pub fn walk_to_end(&mut self) -> Result<(), Stopped> {
-        self.walk((self.run.until(), Step(u64::MAX)), &|| true).map(drop)
     }
 
     /// Switches to a run that differs from some point on. Continues from the current position if that

@@ -33,7 +33,7 @@ pub struct Cone {
     /// The event.
     pub of: Step,
     /// The past of this event, including the event itself; for a message, the past of the event that sent it.
-    past: Past,
+    pub(crate) past: Past,
     /// The first event in the future, if any, indexed by participant position.
     future: Vec<Option<Step>>,
     /// Whether tracing the future hit the limit or crossed evicted events.
@@ -42,9 +42,9 @@ pub struct Cone {
 
 /// The last event in the past, indexed by participant position.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Past {
+pub(crate) struct Past {
     latest: Vec<Option<Step>>,
-    cut_short: bool,
+    pub(crate) cut_short: bool,
 }
 
 /// Maximum number of events traced in each direction.
@@ -70,12 +70,6 @@ impl Cone {
     fn between(run: &dyn Run, first: Step, last: Step) -> Self {
         let (future, future_is_cut_short) = future(run, last);
         Self { topology: run.topology(), of: last, past: Past::of(run, first), future, future_is_cut_short }
-    }
-
-    /// Returns whether tracing the past hit the limit or crossed evicted events.
-    #[deprecated(note = "`words` says so")]
-    pub fn past_is_cut_short(&self) -> bool {
-        self.past.cut_short
     }
 
     /// Classifies an event relative to the cone.

@@ -2,7 +2,14 @@
 #![allow(deprecated)]
 
 pub(crate) mod drawing;
+pub mod first_look;
+pub mod fitting;
+pub(crate) mod history;
+pub(crate) mod metrics;
+pub mod outcome;
+pub(crate) mod small_items;
 pub(crate) mod stage;
+pub mod verdict;
 
 pub use crate::causality::{cone, divergence, story};
 pub use crate::metrics::answers;
@@ -14,9 +21,7 @@ pub use crate::stage::{
     wall_picture, words_place,
 };
 pub use crate::svg::{outline, path_data};
-pub use crate::text::{
-    condition_text, first_look, fitting, intervention_text, outcome, script, sentence, verdict,
-};
+pub use crate::text::{condition_text, intervention_text, script, sentence};
 
 /// The old name of [`intervention_text`].
 #[deprecated(note = "renamed to `intervention_text`")]

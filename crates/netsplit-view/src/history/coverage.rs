@@ -1,13 +1,9 @@
 //! The part of a run's history that can be checked. A long run evicts its older operations but keeps the very
 //! first, and a verdict on those must not pass for one on the whole run.
 
-use std::sync::Arc;
-
 use netsplit_checkers::history::History;
-use netsplit_checkers::search::{self, Budget};
 use netsplit_checkers::verdict::{Consistency, Verdict};
 use netsplit_checkers::words;
-use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::history::{Moment, OpRow};
 use netsplit_sim::run::Run;
@@ -15,8 +11,11 @@ use netsplit_words::say;
 
 use super::Account;
 use super::claims::{self, Standing};
+use crate::finding::{Finding, Status};
 use crate::format;
-use crate::text::verdict::{Chip, Mood};
+
+#[expect(deprecated)]
+pub use crate::compat::history::early_verdict;
 
 /// The operations that are checked.
 #[derive(Clone, Copy, Debug)]
@@ -51,13 +50,14 @@ impl<'a> Coverage<'a> {
 
     /// The verdict, which names the part that it covers unless that is the whole history. A violation in a part is
     /// a violation in the whole.
-    pub fn verdict(&self, account: &Account, what: Consistency, standing: Standing<'_>) -> Chip {
-        let chip = claims::verdict(account, what, standing);
-        if !self.is_partial || chip.mood == Mood::Bad {
-            return chip;
+    #[doc(hidden)]
+    pub fn finding(&self, account: &Account, what: Consistency, standing: Standing<'_>) -> Finding {
+        let whole = claims::finding(account, what, standing);
+        if !self.is_partial || whole.status == Status::Failed {
+            return whole;
         }
         let (count, time) = (format::grouped(self.rows.len() as u64), self.end.time);
-        let text = match standing {
+        let title = match standing {
             Standing::Known(Verdict::Ok(_)) => say!(
                 "No {noun} violation in the first {count} operations, up to {time}",
                 noun = words::noun(what),
@@ -66,23 +66,11 @@ impl<'a> Coverage<'a> {
             ),
             _ => say!(
                 "{verdict} (the first {count} operations, up to {time})",
-                verdict = chip.text,
+                verdict = whole.title,
                 count,
                 time
             ),
         };
-        let meaning =
-            say!("The history is too long to keep, so later operations are not checked.").to_owned();
-        Chip { mood: Mood::Note, text, meaning, ..chip }
+        Finding { status: Status::NotChecked, title, ..whole }
     }
-}
-
-/// Checks the first part of a history that is too long to keep, to completion. `None` for any other history.
-#[deprecated(note = "the page and the terminal show the summary of a run instead")]
-pub fn early_verdict(run: &dyn Run, scenario: &Scenario) -> Option<Chip> {
-    let coverage = Coverage::of(run);
-    let what = judge::shown_claim(scenario).filter(|_| coverage.is_partial)?;
-    let account = Account::of_run(run, Arc::new(Coverage::history(run)?));
-    let verdict = search::judge_with(what, &account.history, &judge::sessions(run), Budget::USUAL);
-    Some(coverage.verdict(&account, what, Standing::Known(&verdict)))
 }

@@ -4,13 +4,10 @@ use netsplit_checkers::history::{Outcome, Request, Row};
 use netsplit_checkers::lost::{self, Count, Fate};
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::run::Run;
-use netsplit_words::say;
 
 use super::account::Account;
 use super::coverage::Coverage;
 use super::last_writes::LastWrites;
-use crate::format;
-use crate::text::verdict::{Chip, Mood};
 
 /// The fates of acknowledged writes that are no longer present, excluding those replaced by a later write.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,27 +49,5 @@ impl Losses {
     pub fn told(&self, account: &Account) -> Vec<String> {
         let told = |(row, fate): &(Row, Fate)| lost::sentence(account, &account.history, *row, *fate);
         self.lost.iter().map(told).collect()
-    }
-
-    /// The claim shown on the stage; `None` if nothing was lost.
-    pub(super) fn chip(&self, account: &Account) -> Option<Chip> {
-        let verb = match (self.count.lost_ties, self.count.lost) {
-            (0, 0) => return None,
-            (ties, 0) => say!(
-                "{count, plural, one {# acknowledged write} other {# acknowledged writes}} lost a tie",
-                count = format::grouped(ties)
-            ),
-            (_, lost) => say!(
-                "{count, plural, one {# acknowledged write is} other {# acknowledged writes are}} lost",
-                count = format::grouped(lost)
-            ),
-        };
-        Some(Chip {
-            mood: Mood::Bad,
-            text: verb,
-            moment: None,
-            meaning: self.told(account).first().map_or_else(String::new, |told| format!("{told}.")),
-            history: true,
-        })
     }
 }

@@ -5,6 +5,9 @@ use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
 
+#[expect(deprecated)]
+pub use crate::compat::metrics::Asked;
+
 /// One operation at the cursor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ObservedOperation {
@@ -56,7 +59,3 @@ fn one(run: &dyn Run, row: &OpRow) -> ObservedOperation {
     let end = returned.filter(|_| !fate.is_open()).map_or(run.now(), |(moment, _)| moment.time);
     ObservedOperation { client: row.client, at: row.invoked.time, fate, took: end.since(row.invoked.time) }
 }
-
-/// The old name of [`ObservedOperation`].
-#[deprecated(note = "renamed to `ObservedOperation`")]
-pub type Asked = ObservedOperation;

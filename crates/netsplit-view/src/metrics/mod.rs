@@ -38,36 +38,17 @@ pub mod study;
 
 use netsplit_checkers::history::{History, Time};
 use netsplit_checkers::measures::Stale;
-use netsplit_scenarios::registry::judge;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::language;
 
-use asked::{Fate, ObservedOperation};
-use cost::{CostPicture, Sent, Spent};
-use latency::LatencyPicture;
-use over_time::{AvailabilityPicture, ThroughputPicture, TimeAxis};
+use asked::ObservedOperation;
+use cost::Sent;
+use over_time::TimeAxis;
 use staleness::{Read, StalenessPicture};
 
-/// The metrics of a run at its cursor, or of two runs on a shared clock. Metrics that cannot be measured yet
-/// are `None`.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Metrics {
-    /// The names of the two runs; empty for a single run.
-    pub names: Vec<String>,
-    /// The elapsed time and its walls.
-    pub axis: TimeAxis,
-    /// How long operations took.
-    pub latency: Option<LatencyPicture>,
-    /// Responses per second.
-    pub throughput: Option<ThroughputPicture>,
-    /// The fraction of operations answered, by side of the wall.
-    pub availability: Option<AvailabilityPicture>,
-    /// How stale reads were.
-    pub staleness: Option<StalenessPicture>,
-    /// Messages and bytes per answered operation.
-    pub cost: Option<CostPicture>,
-}
+#[expect(deprecated)]
+pub use crate::compat::metrics::{Metrics, metrics};
 
 /// A run to be measured.
 #[derive(Clone, Copy)]
@@ -78,28 +59,7 @@ pub struct Measured<'a> {
     pub run: &'a dyn Run,
 }
 
-/// The metrics of the first run and, optionally, a second one. Walls and their sides come from the first run.
-#[deprecated(
-    note = "counts attempts and needs the whole history; `netsplit_scenarios::measure` does neither"
-)]
-pub fn metrics(first: Measured<'_>, second: Option<Measured<'_>>) -> Metrics {
-    let runs: Vec<Measured<'_>> = [first].into_iter().chain(second).collect();
-    let asked: Vec<Vec<ObservedOperation>> = runs.iter().map(|one| asked::asked(one.run)).collect();
-    let series: Vec<Series<'_>> =
-        runs.iter().zip(&asked).map(|(one, asked)| Series { name: one.name, asked }).collect();
-    let axis = TimeAxis::of(first.run);
-    Metrics {
-        names: runs.iter().map(|one| one.name.to_owned()).filter(|name| !name.is_empty()).collect(),
-        latency: latency::latency(&series),
-        throughput: over_time::throughput(&axis, &series),
-        availability: over_time::availability(&axis, &series, &sides::sides(first.run)),
-        staleness: stale(&axis, &runs, |run| judge::history(run, run.step())),
-        cost: spent(&series, &runs),
-        axis,
-    }
-}
-
-fn stale(
+pub(crate) fn stale(
     axis: &TimeAxis,
     runs: &[Measured<'_>],
     history: fn(&dyn Run) -> Option<History>,
@@ -120,18 +80,8 @@ fn reads(history: &History) -> Vec<Read> {
     Stale::reads(history).into_iter().map(read).collect()
 }
 
-fn spent(series: &[Series<'_>], runs: &[Measured<'_>]) -> Option<CostPicture> {
-    let sent: Vec<Vec<Sent>> = runs.iter().map(|one| sent(one.run)).collect();
-    let spent = series.iter().zip(&sent).map(|(one, sent)| Spent {
-        name: one.name,
-        sent,
-        answered: one.asked.iter().filter(|one| one.fate == Fate::Answered).count() as u64,
-    });
-    cost::cost(&spent.collect::<Vec<_>>())
-}
-
 /// Every message sent up to the cursor, by kind.
-fn sent(run: &dyn Run) -> Vec<Sent> {
+pub(crate) fn sent(run: &dyn Run) -> Vec<Sent> {
     let kinds = run.about().messages.iter().zip(run.traffic());
     kinds
         .map(|(kind, traffic)| Sent {

@@ -7,8 +7,8 @@ use netsplit_words::say;
 use super::inspector::fate;
 use crate::format;
 use crate::stage::{StagePicture, graph};
+use crate::summary::properties::explanation;
 use crate::text::sentence;
-use crate::text::verdict::explanation;
 
 /// The text view of the stage.
 #[derive(Clone, Debug, PartialEq)]

@@ -6,9 +6,10 @@ use netsplit_checkers::verdict::Consistency;
 use netsplit_words::say;
 
 use crate::drawing::history as drawn;
+use crate::finding::{Finding, Status};
 use crate::geometry::Point;
 use crate::history::bars::BarPicture;
-use crate::history::claims::{self, Standing as Claimed};
+use crate::history::claims;
 use crate::history::coverage::Coverage;
 use crate::history::lanes::Lane;
 use crate::history::{self, HistoryPicture, Look};
@@ -55,9 +56,10 @@ impl Drawn {
             Some(verdict) => look.judged(judged.what, verdict),
             None => look,
         };
-        let chip = Coverage::of(subject.run).verdict(&judged.account, judged.what, judged.standing());
-        let broken = matches!(judged.standing(), Claimed::Known(verdict) if verdict.witness().is_some());
-        Self { says: says(&judged, chip.text), broken, picture: history::picture(&judged.account, &look) }
+        let Finding { title, status, .. } =
+            Coverage::of(subject.run).finding(&judged.account, judged.what, judged.standing());
+        let broken = status == Status::Failed;
+        Self { says: says(&judged, title), broken, picture: history::picture(&judged.account, &look) }
     }
 
     /// The size of the image.
@@ -83,9 +85,9 @@ impl Drawn {
 }
 
 /// The verdict as the terminal words it; a violation includes its start time.
-fn says(judged: &CheckedHistory, chip: String) -> String {
+fn says(judged: &CheckedHistory, title: String) -> String {
     match judged.what {
-        Consistency::Linearizable(_) | Consistency::Regular(_) => chip,
+        Consistency::Linearizable(_) | Consistency::Regular(_) => title,
         _ => claims::not(judged.what).to_owned(),
     }
 }

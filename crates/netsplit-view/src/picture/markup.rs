@@ -1,7 +1,7 @@
 //! Writing SVG: elements, attributes and text, with everything escaped.
 
 use crate::geometry::Point;
-use crate::svg::path_data::{num, rotate, translate};
+use crate::svg::path_data::{num, translate};
 
 use crate::svg::measure::{self, Weight};
 
@@ -62,12 +62,6 @@ impl Tag {
     /// Translates the element to a point.
     pub fn at(self, place: Point) -> Self {
         self.set("transform", &translate(place))
-    }
-
-    /// Translates the element to a point and rotates it by `degrees`.
-    #[deprecated(note = "set the attribute `transform`")]
-    pub fn at_turned(self, place: Point, degrees: f64) -> Self {
-        self.set("transform", &(translate(place) + rotate(degrees).as_str()))
     }
 
     /// Sets the font size and weight.

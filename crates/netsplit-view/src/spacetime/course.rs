@@ -27,12 +27,6 @@ pub enum End {
 }
 
 impl End {
-    /// Returns whether the message reached its destination's lane.
-    #[deprecated(note = "match on the variants")]
-    pub fn is_arrival(self) -> bool {
-        matches!(self, Self::Arrived | Self::Waited | Self::NobodyThere | Self::Queued | Self::QueueFull)
-    }
-
     /// Returns whether the message was never received, so that its arrow ends in a cross.
     pub fn is_lost(self) -> bool {
         matches!(self, Self::NobodyThere | Self::Lost(_))

@@ -11,8 +11,8 @@ use netsplit_words::say;
 use super::requests::{self, Requests};
 use super::{Answer, Finding, Status, map};
 use crate::format;
+use crate::text::leadership::in_charge;
 use crate::text::outage;
-use crate::text::outcome::in_charge;
 
 pub(super) fn answer(run: &dyn Run, scenario: &Scenario) -> (Requests, Option<Answer>) {
     let measurements = Measurements::of(run);

@@ -8,9 +8,9 @@ use netsplit_sim::history::Outcome;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
-use super::{Answer, Finding, Status, orders};
+use super::{Answer, Finding, Status, assumptions, orders};
 use crate::format;
-use crate::text::{intervention_text, verdict};
+use crate::text::intervention_text;
 
 /// Further entries without effect are only counted.
 pub(super) const LISTED: usize = 10;
@@ -23,18 +23,13 @@ pub(super) fn answer(run: &dyn Run, scenario: &Scenario, checks: &[Finding]) -> 
             title: say!("“{title}” not checked", title = check.title),
             ..check.clone()
         }));
-    let flaws = verdict::modified(run, scenario.flaws.iter().map(String::as_str));
-    for chip in flaws
+    let flaws = assumptions::modified(run, scenario.flaws.iter().map(String::as_str));
+    let assumed = flaws
         .into_iter()
         .chain(broken_assumptions(run))
-        .chain(verdict::drift(run))
-        .chain(verdict::outside_model(run))
-    {
-        findings.push(Finding {
-            moment: chip.moment,
-            ..caveat("assumption", &format::capital(&chip.text), &chip.meaning)
-        });
-    }
+        .chain(assumptions::drift(run))
+        .chain(assumptions::outside_model(run));
+    findings.extend(assumed.map(|finding| Finding { title: format::capital(&finding.title), ..finding }));
     findings.extend(unsupported(run, scenario));
     findings.extend(without_effect(run));
     findings.extend(orders::not_done(run));
@@ -53,9 +48,9 @@ pub(super) fn answer(run: &dyn Run, scenario: &Scenario, checks: &[Finding]) -> 
 }
 
 /// Faults whose damage the properties are not made to notice. Those of a service map do follow lost disks.
-pub(super) fn broken_assumptions(run: &dyn Run) -> Vec<verdict::Chip> {
-    let disks = if run.map().is_some() { Vec::new() } else { verdict::lost_disks(run) };
-    disks.into_iter().chain(verdict::forged(run)).collect()
+pub(super) fn broken_assumptions(run: &dyn Run) -> Vec<Finding> {
+    let disks = if run.map().is_some() { Vec::new() } else { assumptions::lost_disks(run) };
+    disks.into_iter().chain(assumptions::forged(run)).collect()
 }
 
 fn caveat(name: &'static str, title: &str, detail: &str) -> Finding {

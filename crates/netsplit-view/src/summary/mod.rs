@@ -4,8 +4,9 @@
 //! |---|---|
 //! | Is it right? | `correctness.rs`, from `consistency.rs`, `lost_writes.rs` and `properties.rs` |
 //! | Does it serve? | `availability.rs`, with `requests.rs` and `map.rs` |
-//! | What was not checked, or had no effect? | `caveats.rs` and `orders.rs` |
+//! | What was not checked, or had no effect? | `caveats.rs`, with `assumptions.rs` and `orders.rs` |
 
+pub(crate) mod assumptions;
 mod availability;
 mod caveats;
 mod consistency;
@@ -13,24 +14,24 @@ mod correctness;
 mod lost_writes;
 mod map;
 mod orders;
-mod properties;
+pub(crate) mod properties;
 mod requests;
 
 use netsplit_checkers::search::{Budget, judge_with};
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::registry::judge;
-use netsplit_sim::history::Moment;
 use netsplit_sim::run::Run;
 
 #[doc(hidden)]
 pub use consistency::HistoryCheck;
 pub use requests::Requests;
 
+pub use crate::finding::{Finding, Status};
+
 use crate::history::checked::CheckedHistory;
 use crate::history::claims::Standing;
 use crate::stage::graph;
-use crate::text::outcome::{Outcome, in_charge};
-use crate::text::verdict::Mood;
+use crate::text::leadership::in_charge;
 
 /// What has happened in a run up to its cursor.
 #[derive(Clone, Debug, PartialEq)]
@@ -54,83 +55,6 @@ pub struct Answer {
     pub verdict: Finding,
     /// What it rests on.
     pub findings: Vec<Finding>,
-}
-
-/// One statement about a run.
-#[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
-pub struct Finding {
-    /// Its subject, for programs: `election-safety`, `linearizable`, `unavailable`.
-    pub name: &'static str,
-    /// Whether it is good or bad.
-    pub status: Status,
-    /// A few words: `Not consistent`.
-    pub title: String,
-    /// A line below them: `c1 read A after B was written`. May be empty.
-    pub detail: String,
-    /// Further sentences: a proof, or what a property means.
-    pub explanation: Vec<String>,
-    /// The moment that it refers to.
-    pub moment: Option<Moment>,
-    /// Whether the client history shows it.
-    pub is_in_history: bool,
-}
-
-/// Whether a finding is good or bad, worst first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
-pub enum Status {
-    /// It is violated, or clients are not served.
-    Failed,
-    /// Something went wrong, but only in part or for a time.
-    Degraded,
-    /// A check gave up, or does not cover this run.
-    NotChecked,
-    /// The result is not known yet.
-    Pending,
-    /// It was checked, could have failed, and did not.
-    Ok,
-    /// Nothing has happened that could fail.
-    Untested,
-}
-
-impl Status {
-    /// Its name in JSON and in style sheets.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Failed => "failed",
-            Self::Degraded => "degraded",
-            Self::NotChecked => "not-checked",
-            Self::Pending => "pending",
-            Self::Ok => "ok",
-            Self::Untested => "untested",
-        }
-    }
-
-    /// The sign before a title, so that colour is not the only cue.
-    pub const fn sign(self) -> char {
-        match self {
-            Self::Failed => '✗',
-            Self::Degraded => '!',
-            Self::NotChecked => '?',
-            Self::Pending => '…',
-            Self::Ok => '✓',
-            Self::Untested => '–',
-        }
-    }
-}
-
-impl Finding {
-    fn new(name: &'static str, status: Status, title: &str, detail: &str) -> Self {
-        let (title, detail) = (title.to_owned(), detail.trim_end_matches('.').to_owned());
-        Self { name, status, title, detail, explanation: Vec::new(), moment: None, is_in_history: false }
-    }
-
-    /// The sign, the title and the detail on one line.
-    pub fn line(&self) -> String {
-        let colon = if self.detail.is_empty() { "" } else { ": " };
-        format!("{} {}{colon}{}", self.status.sign(), self.title, self.detail)
-    }
 }
 
 impl Summary {
@@ -184,7 +108,7 @@ impl Summary {
 /// The verdicts and the leader on one line, to tell branches apart. It takes at most a few milliseconds, and so may
 /// leave a history unchecked.
 #[doc(hidden)]
-pub fn outcome(run: &dyn Run, record: &RunRecord) -> Outcome {
+pub fn outcome(run: &dyn Run, record: &RunRecord) -> Finding {
     const OPERATIONS: usize = 2_000;
     let summary = if run.history().len() <= OPERATIONS {
         Summary::within(run, record, Budget(50_000))
@@ -193,10 +117,5 @@ pub fn outcome(run: &dyn Run, record: &RunRecord) -> Outcome {
     };
     let verdicts = summary.answers().map(|answer| &answer.verdict).filter(|it| it.status != Status::Untested);
     let parts = Vec::from_iter(verdicts.map(|verdict| verdict.title.clone()).chain(in_charge(run)));
-    let mood = match summary.correctness.verdict.status {
-        Status::Failed => Mood::Bad,
-        Status::Ok => Mood::Good,
-        _ => Mood::Waiting,
-    };
-    Outcome { mood, text: parts.join(" · ") }
+    Finding::new("outcome", summary.correctness.verdict.status, &parts.join(" · "), "")
 }

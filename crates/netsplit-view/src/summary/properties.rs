@@ -8,7 +8,6 @@ use netsplit_sim::run::Run;
 use netsplit_words::say;
 
 use super::{Finding, Status};
-use crate::text::verdict::explanation;
 
 /// The findings, with violations in the order of their times.
 pub(super) fn findings(run: &dyn Run, scenario: &Scenario) -> Vec<Finding> {
@@ -48,4 +47,28 @@ fn unviolated(status: CheckStatus, property: &Property) -> Option<Finding> {
         _ => return None,
     };
     Some(Finding::new(property.name, status, property.title, detail))
+}
+
+/// What the note of a violation adds to the property's title, if anything. The note of a script's property
+/// repeats the title if the property has no comment.
+pub(crate) fn explanation<'a>(title: &str, note: &'a str) -> Option<&'a str> {
+    let after_title = note.strip_prefix(title).and_then(|rest| rest.strip_prefix(['.', ':']));
+    Some(after_title.unwrap_or(note).trim()).filter(|how| !how.is_empty())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::explanation;
+
+    #[test]
+    fn an_explanation_does_not_repeat_the_title() {
+        for (note, how) in [
+            ("Always ready.", None),
+            ("Always ready: n2, n3.", Some("n2, n3.")),
+            ("Always ready servers answer.", Some("Always ready servers answer.")),
+            ("n2 is busy.", Some("n2 is busy.")),
+        ] {
+            assert_eq!(explanation("Always ready", note), how, "{note}");
+        }
+    }
 }

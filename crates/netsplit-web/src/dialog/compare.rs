@@ -79,7 +79,7 @@ fn branches(app: &AppHandle, model: &Model) -> Html {
     let others = session.branches().iter().filter(|branch| branch.id != session.branch().id);
     let rows: Vec<Html> = others
         .map(|branch| {
-            choice(app, model, CompareWith::Branch(branch.id), &branch.name, &branch.outcome().text)
+            choice(app, model, CompareWith::Branch(branch.id), &branch.name, &branch.outcome_text())
         })
         .collect();
     if rows.is_empty() {

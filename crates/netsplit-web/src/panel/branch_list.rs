@@ -30,7 +30,7 @@ fn row(app: &AppHandle, session: &Session, branch: &Branch) -> Html {
         let parent = session.branches().iter().find(|other| other.id == fork.from)?;
         Some(say!(
             "{outcome}, forked off {branch} at {time}",
-            outcome = branch.outcome().text,
+            outcome = branch.outcome_text(),
             branch = parent.name,
             time = netsplit_view::format::time(fork.at),
         ))
@@ -46,7 +46,7 @@ fn row(app: &AppHandle, session: &Session, branch: &Branch) -> Html {
             />
             <input class="field" aria-label={say!("Name of the branch")} value={branch.name.clone()} onchange={rename(app, branch)} />
             { icon_button(Icon::Close, say!("Delete the branch"), app.sends(Msg::DeleteBranch(branch.id))) }
-            <span class="soft branch-told">{ left.unwrap_or_else(|| branch.outcome().text) }</span>
+            <span class="soft branch-told">{ left.unwrap_or_else(|| branch.outcome_text()) }</span>
         </li>
     }
 }

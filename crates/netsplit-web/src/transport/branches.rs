@@ -2,7 +2,7 @@
 //! been simulated, and its outcome. Clicking a branch shows it.
 
 use netsplit_sim::time::SimTime;
-use netsplit_view::text::verdict::Mood;
+use netsplit_view::summary::Status;
 use netsplit_view::timeline::Window;
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, MouseEvent, html};
@@ -93,8 +93,8 @@ fn row(session: &Session, branch: &Branch, window: Window) -> Row {
     Row {
         id: branch.id,
         name: branch.name.clone(),
-        outcome: outcome.text,
-        broken: outcome.mood == Mood::Bad,
+        broken: outcome.as_ref().is_some_and(|outcome| outcome.status == Status::Failed),
+        outcome: outcome.map(|outcome| outcome.title).unwrap_or_default(),
         shown: branch.id == session.branch().id,
         from: x(fork.map_or(SimTime::ZERO, |fork| fork.at)),
         to: x(run.known().time.max(run.now())),

@@ -6,7 +6,7 @@ use netsplit_scenarios::document::Speed;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::time::SimTime;
-use netsplit_view::history::claims::{Standing, verdict};
+use netsplit_view::history::claims::{Standing, finding};
 use netsplit_view::summary::{Finding, Status};
 use netsplit_web::state::judging::LiveResults;
 use netsplit_web::state::model::ui::causal_filter::CausalFilter;
@@ -86,7 +86,7 @@ fn while_a_search_is_under_way_it_says_so_and_goes_on_in_the_next_slice() {
     while live.follow(run, false, &|| false).pending {
         let account = live.account(run).expect("it was followed");
         let last = live.standing(run, claims[claims.len() - 1]);
-        let says = verdict(&account, claims[claims.len() - 1], last).text;
+        let says = finding(&account, claims[claims.len() - 1], last).title;
         assert_eq!(last, Standing::Checking);
         assert_eq!(says, format!("Checking up to {}", run.now()));
         slices += 1;
@@ -283,7 +283,7 @@ fn behind_a_long_run_that_plays_the_verdict_stays_a_few_frames() {
 #[test]
 fn a_branch_has_the_verdicts_of_the_stage() {
     let (model, _) = violated();
-    let told = model.session().branch().outcome().text;
+    let told = model.session().branch().outcome_text();
     assert!(told.starts_with("Not consistent (never promised) · Available · "), "{told}");
 }
 

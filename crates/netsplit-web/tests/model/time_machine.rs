@@ -6,6 +6,7 @@ use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::time::SimTime;
+use netsplit_view::summary::Finding;
 use netsplit_web::state::model::{Model, cold_start};
 use netsplit_web::state::msg::Msg;
 use netsplit_web::state::options::Options;
@@ -209,8 +210,9 @@ fn branches_tell_what_they_led_to() {
     seek(&mut model, 3_000);
     let outcomes: Vec<_> = model.session().branches().iter().map(Branch::outcome).collect();
     assert_eq!(outcomes[0], calm);
-    assert!(calm.text.contains("leader"), "{}", calm.text);
-    assert_ne!(outcomes[1].text, calm.text);
+    let title = |outcome: &Option<Finding>| outcome.clone().expect("the checkers are there").title;
+    assert!(title(&calm).contains("leader"), "{calm:?}");
+    assert_ne!(title(&outcomes[1]), title(&calm));
     seek(&mut model, 1_100);
     assert_eq!(model.session().branch().outcome(), outcomes[1], "wherever the cursor goes");
 }

@@ -181,6 +181,5 @@ fn shortened(mut chain: Vec<Cause>) -> Vec<Cause> {
 /// The old name of [`WhySubject`]. A re-export, because a type alias cannot be used to import variants.
 pub use WhySubject as Asked;
 
-/// The old name of [`WhyAnswer`].
-#[deprecated(note = "renamed to `WhyAnswer`")]
-pub type Told = WhyAnswer;
+#[expect(deprecated)]
+pub use crate::compat::small_items::Told;

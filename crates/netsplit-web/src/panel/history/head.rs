@@ -3,7 +3,7 @@
 use netsplit_checkers::model::Model as Objects;
 use netsplit_checkers::words;
 use netsplit_view::format;
-use netsplit_view::text::verdict::Mood;
+use netsplit_view::summary::Status;
 use netsplit_words::say;
 use web_sys::HtmlSelectElement;
 use yew::prelude::{Callback, Event, Html, TargetCast, classes, html};
@@ -71,12 +71,9 @@ fn model_of(app: &AppHandle, models: &[Objects], chosen: Objects) -> Html {
 }
 
 fn claim(app: &AppHandle, claim: Claim) -> Html {
-    let (sign, meaning) = claim.sign.symbol_and_name();
-    let class = match sign {
-        "✓" => "is-good",
-        "✗" => "is-bad",
-        _ => "is-open",
-    };
+    let (sign, meaning) = claim.symbol_and_name();
+    let class =
+        class(if claim.is_partial && claim.status == Status::Ok { Status::NotChecked } else { claim.status });
     let title = say!("{claim}: {meaning}", claim = words::noun(claim.what), meaning);
     html! {
         <button
@@ -90,6 +87,14 @@ fn claim(app: &AppHandle, claim: Claim) -> Html {
             { claim.what.name() }
             <span class="unseen">{ say!(", {meaning}", meaning) }</span>
         </button>
+    }
+}
+
+fn class(status: Status) -> &'static str {
+    match status {
+        Status::Ok => "is-good",
+        Status::Failed => "is-bad",
+        _ => "is-open",
     }
 }
 
@@ -119,19 +124,14 @@ pub fn zoomed(app: &AppHandle, shown: &HistoryPanelData, factor: f64) -> Msg {
 
 /// The verdict.
 pub fn verdict(app: &AppHandle, shown: &HistoryPanelData) -> Html {
-    let Some(chip) = &shown.verdict else { return Html::default() };
-    let class = match chip.mood {
-        Mood::Good => "is-good",
-        Mood::Bad => "is-bad",
-        Mood::Waiting | Mood::Note => "is-open",
-    };
+    let Some(finding) = &shown.verdict else { return Html::default() };
     html! {
-        <div class={classes!("history-verdict", class)}>
+        <div class={classes!("history-verdict", class(finding.status))}>
             <b class="history-says">{ &shown.says }</b>
             if let Some(claim) = shown.claims.iter().find(|claim| claim.chosen) {
                 <span class="soft">{ say!("{claim}: {meaning}", claim = format::capital(claim.what.name()), meaning = meaning(claim.what)) }</span>
             }
-            if let Some(moment) = chip.moment {
+            if let Some(moment) = finding.moment {
                 { button(ButtonStyle::Framed, say!("Go there"), app.sends(Msg::History(HistoryViewChange::Moment(moment)))) }
             } else if let Some(stuck) = shown.stuck {
                 { button(ButtonStyle::Framed, say!("Show it"), Callback::from(move |_| focus(Some(stuck)))) }

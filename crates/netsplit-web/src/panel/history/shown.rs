@@ -12,7 +12,7 @@ use netsplit_view::history::coverage::Coverage;
 use netsplit_view::history::states::{Around, around};
 use netsplit_view::history::{Account, HistoryPicture, Look, picture};
 use netsplit_view::panels::inspector::Selection;
-use netsplit_view::text::verdict::Chip;
+use netsplit_view::summary::{Finding, Status};
 use netsplit_words::say;
 
 use crate::state::model::Model;
@@ -29,8 +29,8 @@ pub struct HistoryPanelData {
     pub claims: Vec<Claim>,
     /// The verdict on the selected claim, worded as on the command line.
     pub says: String,
-    /// The same verdict as the stage shows it.
-    pub verdict: Option<Chip>,
+    /// The same verdict with its status and its moment.
+    pub verdict: Option<Finding>,
     /// The proof of a violation, one sentence per reason.
     pub proof: Vec<String>,
     /// The operation that cannot be explained.
@@ -51,46 +51,23 @@ pub struct HistoryPanelData {
 pub struct Claim {
     /// The consistency model.
     pub what: Consistency,
-    /// The status.
-    pub sign: Sign,
+    /// The status of the part that is checked.
+    pub status: Status,
+    /// Whether that is only the first part.
+    pub is_partial: bool,
     /// Whether the claim's order and proof are drawn.
     pub chosen: bool,
 }
 
-/// The status of a claim, shown as one symbol.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Sign {
-    /// Nothing wrong so far.
-    Holds,
-    /// Nothing wrong in the part that could be checked.
-    HoldsInPart,
-    /// Violated.
-    Broken,
-    /// The check was inconclusive.
-    Unknown,
-    /// The search has not finished, or there is nothing to check.
-    Open,
-}
-
-impl Sign {
-    fn of(standing: Standing<'_>, is_partial: bool) -> Self {
-        match standing {
-            Standing::Nothing | Standing::Checking => Self::Open,
-            Standing::Known(verdict) if verdict.witness().is_some() => Self::Broken,
-            Standing::Known(verdict) if verdict.name() == "ok" && is_partial => Self::HoldsInPart,
-            Standing::Known(verdict) if verdict.name() == "ok" => Self::Holds,
-            Standing::Known(_) => Self::Unknown,
-        }
-    }
-
-    /// The symbol and its meaning.
-    pub fn symbol_and_name(self) -> (&'static str, &'static str) {
-        match self {
-            Self::Holds => ("✓", say!("no violation so far")),
-            Self::HoldsInPart => ("~", say!("no violation in the first part")),
-            Self::Broken => ("✗", say!("violated")),
-            Self::Unknown => ("?", say!("unknown")),
-            Self::Open => ("…", say!("not checked yet")),
+impl Claim {
+    /// Its symbol and what that means.
+    pub fn symbol_and_name(self) -> (char, &'static str) {
+        match self.status {
+            Status::Ok if self.is_partial => ('~', say!("no violation in the first part")),
+            Status::Ok => (Status::Ok.sign(), say!("no violation so far")),
+            Status::Failed => (Status::Failed.sign(), say!("violated")),
+            Status::NotChecked => (Status::NotChecked.sign(), say!("unknown")),
+            _ => (Status::Pending.sign(), say!("not checked yet")),
         }
     }
 }
@@ -126,25 +103,26 @@ impl HistoryPanelData {
             proof = verdict.witness().map(told).unwrap_or_default();
         }
         let verdict = chosen.map(|(what, standing)| {
-            let mut chip = match &part {
-                Some(part) => part.verdict(&account, what, standing),
-                None => claims::verdict(&account, what, standing),
+            let mut finding = match &part {
+                Some(part) => part.finding(&account, what, standing),
+                None => claims::finding(&account, what, standing),
             };
             // Unlike a run, a file gets no further answers.
             if file.is_some() && matches!(standing, Standing::Nothing) {
-                chip.text = format::capital(netsplit_words::told(words::NONE_ANSWERED));
+                finding.title = format::capital(netsplit_words::told(words::NONE_ANSWERED));
             }
-            chip
+            finding
         });
         let says = match chosen {
             Some((what, Standing::Known(known))) if part.is_none() || known.witness().is_some() => {
                 format::capital(&words::verdict(&account, what, &account.history, known))
             }
-            _ => verdict.as_ref().map_or_else(String::new, |chip| chip.text.clone()),
+            _ => verdict.as_ref().map_or_else(String::new, |finding| finding.title.clone()),
         };
         let claim = |(what, standing): &(Consistency, Standing<'_>)| Claim {
             what: *what,
-            sign: Sign::of(*standing, part.is_some()),
+            status: standing.status(),
+            is_partial: part.is_some(),
             chosen: chosen.is_some_and(|(chosen, _)| chosen == *what),
         };
         Self {

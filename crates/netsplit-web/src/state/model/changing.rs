@@ -143,7 +143,7 @@ impl Model {
         self.ui.line = None;
         let effects = self.changed(Some(place));
         let branch = self.sides.active.branch();
-        self.ui.tell(say!("Branch {name}: {outcome}.", name = branch.name, outcome = branch.outcome().text));
+        self.ui.tell(say!("Branch {name}: {outcome}.", name = branch.name, outcome = branch.outcome_text()));
         effects
     }
 

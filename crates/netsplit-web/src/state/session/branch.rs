@@ -10,8 +10,7 @@ use netsplit_sim::id::Step;
 use netsplit_sim::intervention::{BadIntervention, Intervention};
 use netsplit_sim::run::{Progress, Run, Stopped};
 use netsplit_sim::time::SimTime;
-use netsplit_view::text::outcome::Outcome;
-use netsplit_view::text::verdict::Mood;
+use netsplit_view::summary::Finding;
 
 use super::FoundRun;
 use super::budget::{self, IDLE};
@@ -60,7 +59,7 @@ pub struct Branch {
     /// The latest moment that the cursor ever reached.
     pub(super) furthest: SimTime,
     /// The outcome last observed at the end of the known part of the run.
-    outcome: Option<(Step, Outcome)>,
+    outcome: Option<(Step, Finding)>,
 }
 
 impl Branch {
@@ -229,18 +228,21 @@ impl Branch {
         self.run.limit(IDLE);
     }
 
-    /// The outcome as far as the run is known: at the cursor if nothing later is known.
-    pub fn outcome(&self) -> Outcome {
+    /// The outcome as far as the run is known: at the cursor if nothing later is known. `None` until the checkers
+    /// are loaded.
+    pub fn outcome(&self) -> Option<Finding> {
         match &self.outcome {
-            Some((step, seen)) if *step >= self.run.known().step => seen.clone(),
-            _ => {
-                self.outcome_here().map_or(Outcome { mood: Mood::Waiting, text: String::new() }, |(_, it)| it)
-            }
+            Some((step, seen)) if *step >= self.run.known().step => Some(seen.clone()),
+            _ => Some(self.outcome_here()?.1),
         }
     }
 
-    /// `None` until the checkers are loaded.
-    fn outcome_here(&self) -> Option<(Step, Outcome)> {
+    /// The same in words.
+    pub fn outcome_text(&self) -> String {
+        self.outcome().map(|outcome| outcome.title).unwrap_or_default()
+    }
+
+    fn outcome_here(&self) -> Option<(Step, Finding)> {
         Some((self.run.step(), (CHECKERS.get().ok()?.outcome)(&*self.run, &self.record)))
     }
 

@@ -24,7 +24,6 @@ pub fn fitting(chips: &[Chip]) -> Vec<&Chip> {
 }
 
 #[cfg(test)]
-#[expect(deprecated)]
 mod tests {
     use netsplit_sim::history::Moment;
 

@@ -37,7 +37,6 @@ pub fn first_look(run: &dyn Run) -> String {
 }
 
 #[cfg(test)]
-#[expect(deprecated)]
 mod tests {
     use std::collections::BTreeMap;
 

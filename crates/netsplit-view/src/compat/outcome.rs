@@ -1,14 +1,16 @@
 //! A short summary of a run's outcome: which server leads, how the clients fared, and what was violated.
 
 use netsplit_sim::history::Outcome as Answer;
-use netsplit_sim::run::{Run, Status};
+use netsplit_sim::run::Run;
 use netsplit_words::say;
 
 use super::verdict::{Mood, request_counts};
 use crate::format;
+use crate::text::leadership::in_charge;
 
 /// The outcome of a run up to its cursor.
 #[derive(Clone, Debug, PartialEq)]
+#[deprecated(note = "use `summary::Summary` and its findings")]
 pub struct Outcome {
     /// Whether the outcome is good or bad.
     pub mood: Mood,
@@ -17,6 +19,7 @@ pub struct Outcome {
 }
 
 /// Summarizes a run up to its cursor.
+#[deprecated(note = "use `summary::Summary` and its findings")]
 pub fn outcome(run: &dyn Run) -> Outcome {
     let mut parts: Vec<String> = broken(run).into_iter().collect();
     let mood = if parts.is_empty() { Mood::Good } else { Mood::Bad };
@@ -31,25 +34,6 @@ fn broken(run: &dyn Run) -> Option<String> {
     let property = run.about().properties.get(usize::from(found.property));
     let title = property.map_or(say!("a property"), |property| property.title);
     Some(say!("“{title}” violated at {at}", title, at = moment.time))
-}
-
-/// The servers that believe they hold a leading role. `None` if no server ever had one, because having no
-/// leader is then normal.
-pub(crate) fn in_charge(run: &dyn Run) -> Option<String> {
-    let facts = run.facts();
-    let ever = |id| run.roles(id).iter().any(|(_, role)| facts.is_leader(*role));
-    if !run.topology().servers().any(ever) {
-        return None;
-    }
-    let running = run.topology().servers().filter(|id| run.status(*id) != Status::Crashed);
-    let leading = running.filter_map(|id| {
-        let node = run.node(id);
-        let role = run.about().roles.get(usize::from(node.role)).filter(|_| facts.is_leader(node.role))?;
-        let badge = if node.badge.is_empty() { String::new() } else { format!(", {}", node.badge) };
-        Some(format!("{id} {}{badge}", role.name))
-    });
-    let leading: Vec<String> = leading.collect();
-    Some(if leading.is_empty() { say!("no server in charge").to_owned() } else { leading.join("; ") })
 }
 
 /// How many operations were answered.

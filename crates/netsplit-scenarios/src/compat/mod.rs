@@ -1,4 +1,6 @@
-//! The released paths of modules that are in a folder. Code in this workspace uses the full path.
+//! What exists only because it has been released. Code in this workspace uses the full paths of these modules.
+
+pub(crate) mod deprecated;
 
 use crate::document::Scenario;
 use crate::gallery::{GalleryItem, gallery};

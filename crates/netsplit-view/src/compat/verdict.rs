@@ -1,22 +1,22 @@
-//! Single claims about a run at its cursor. The page and the terminal show the `summary` instead, which takes only
-//! its caveats from here.
+//! Single claims about a run at its cursor, from before there was a `summary`.
 
 use std::collections::BTreeSet;
 
 use netsplit_scenarios::measure::answered_and_failed;
-use netsplit_sim::describe::{Assumption, Violation};
+use netsplit_sim::describe::Violation;
 use netsplit_sim::history::{Moment, OpRow, Outcome};
-use netsplit_sim::intervention::{CrashKind, Intervention, Scheduled};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimDuration;
 use netsplit_words::say;
 
-use super::model_conflicts::conflicts;
 use crate::format;
 use crate::stage::wall;
+use crate::summary::properties::explanation;
+use crate::summary::{Finding, assumptions};
 
 /// One claim.
 #[derive(Clone, Debug, PartialEq)]
+#[deprecated(note = "use `summary::Summary` and its findings")]
 pub struct Chip {
     /// The status of the claim.
     pub mood: Mood,
@@ -32,6 +32,7 @@ pub struct Chip {
 
 /// The status of a claim.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[deprecated(note = "use `summary::Summary` and its findings")]
 pub enum Mood {
     /// Nothing wrong so far.
     Good,
@@ -45,7 +46,6 @@ pub enum Mood {
 
 /// All claims at the cursor, with caveats last. `flaws` are the names of the enabled flaws.
 #[deprecated(note = "the page and the terminal show the summary of a run instead")]
-#[expect(deprecated)]
 pub fn chips<'a>(run: &dyn Run, flaws: impl IntoIterator<Item = &'a str>) -> Vec<Chip> {
     chips_with(run, flaws, Vec::new())
 }
@@ -61,10 +61,14 @@ pub fn chips_with<'a>(
     let counted = !judged.is_empty();
     chips.extend(judged);
     chips.extend(operations(run, counted));
-    chips.extend(modified(run, flaws));
-    chips.extend(assumptions(run));
-    chips.extend(outside_model(run));
+    let faults = [assumptions::drift(run), assumptions::forged(run), assumptions::outside_model(run)];
+    let caveats = assumptions::modified(run, flaws).into_iter().chain(assumptions::lost_disks(run));
+    chips.extend(caveats.chain(faults.into_iter().flatten()).map(caveat));
     chips
+}
+
+fn caveat(Finding { title, detail, moment, .. }: Finding) -> Chip {
+    Chip { mood: Mood::Note, text: title, moment, meaning: detail + ".", history: false }
 }
 
 /// A claim that no safety property is violated, or else the first violation found of each violated property.
@@ -126,13 +130,6 @@ fn broken(run: &dyn Run, moment: Moment, found: &Violation) -> Chip {
     }
 }
 
-/// What the note of a violation adds to the property's title, if anything. The note of a script's property
-/// repeats the title if the property has no comment.
-pub(crate) fn explanation<'a>(title: &str, note: &'a str) -> Option<&'a str> {
-    let after_title = note.strip_prefix(title).and_then(|rest| rest.strip_prefix(['.', ':']));
-    Some(after_title.unwrap_or(note).trim()).filter(|how| !how.is_empty())
-}
-
 /// The status of client operations: one claim each for the first few that have waited long, and the totals.
 fn operations(run: &dyn Run, counted: bool) -> Vec<Chip> {
     const MOST: usize = 2;
@@ -158,7 +155,7 @@ fn operations(run: &dyn Run, counted: bool) -> Vec<Chip> {
 
 /// The numbers of answered and failed requests, if the history cannot tell them: it has evicted operations, or a
 /// load will make it do so.
-pub(crate) fn request_counts(run: &dyn Run) -> Option<(u64, u64)> {
+pub(super) fn request_counts(run: &dyn Run) -> Option<(u64, u64)> {
     (!run.extension().load.is_empty() || run.early_history().is_some()).then(|| answered_and_failed(run))
 }
 
@@ -226,124 +223,4 @@ fn total(run: &dyn Run, rows: &[OpRow], overdue: bool) -> Option<Chip> {
         meaning: say!("Operations that clients have requested so far.").to_owned(),
         history: false,
     })
-}
-
-pub(crate) fn modified<'a>(run: &dyn Run, flaws: impl IntoIterator<Item = &'a str>) -> Option<Chip> {
-    let described = run.about().flaws;
-    let meanings: Vec<&str> = flaws
-        .into_iter()
-        .map(|name| described.iter().find(|flaw| flaw.name == name).map_or(name, |flaw| flaw.meaning))
-        .collect();
-    (!meanings.is_empty()).then(|| Chip {
-        mood: Mood::Note,
-        text: say!("modified protocol").to_owned(),
-        moment: None,
-        meaning: meanings.join(" "),
-        history: false,
-    })
-}
-
-/// Faults that are present although the system model rules them out.
-pub(crate) fn outside_model(run: &dyn Run) -> Option<Chip> {
-    let faults = conflicts(run);
-    (!faults.is_empty()).then(|| Chip {
-        mood: Mood::Note,
-        text: say!("system model violated ({faults})", faults = format::joined(&faults)),
-        moment: None,
-        meaning: say!(
-            "The model prevents new faults of this kind, but does not end those that began before it applied. \
-             Its guarantees do not cover this run."
-        )
-        .to_owned(),
-        history: false,
-    })
-}
-
-/// Assumptions of the protocol that an intervention has violated or put at risk.
-fn assumptions(run: &dyn Run) -> Vec<Chip> {
-    let mut chips = lost_disks(run);
-    chips.extend(drift(run));
-    chips.extend(forged(run));
-    chips
-}
-
-/// The protocol's description of an assumption, if it makes that assumption.
-fn banner(run: &dyn Run, assumption: Assumption) -> Option<&'static str> {
-    let found = run.about().intolerable.iter().find(|(known, _)| *known == assumption);
-    found.map(|(_, banner)| *banner)
-}
-
-pub(crate) fn lost_disks(run: &dyn Run) -> Vec<Chip> {
-    let Some(banner) = banner(run, Assumption::StableStorage) else { return Vec::new() };
-    let mut seen = BTreeSet::new();
-    let done = run.script().iter().enumerate().take(run.applied());
-    let lost = done.filter_map(|(index, entry)| match entry.what {
-        Intervention::Crash(id, CrashKind::LoseDisk) => Some((index, id)),
-        _ => None,
-    });
-    lost.filter_map(|(index, id)| {
-        let applied = run.outcome(index).filter(|applied| applied.refused.is_none())?;
-        seen.insert(id).then(|| Chip {
-            mood: Mood::Note,
-            text: say!("assumption violated ({id}'s disk)", id),
-            moment: Some(applied.moment),
-            meaning: format!("{}.", format::capital(banner)),
-            history: false,
-        })
-    })
-    .collect()
-}
-
-/// The first message that was tampered with.
-pub(crate) fn forged(run: &dyn Run) -> Option<Chip> {
-    let banner = banner(run, Assumption::GenuineMessages)?;
-    let tampered = |(index, entry): (usize, &Scheduled)| {
-        let Intervention::Tamper(id, _) = entry.what else { return None };
-        let applied = run.outcome(index).filter(|applied| applied.refused.is_none())?;
-        Some((id, applied.moment))
-    };
-    let (id, moment) = run.script().iter().enumerate().take(run.applied()).find_map(tampered)?;
-    Some(Chip {
-        mood: Mood::Note,
-        text: say!("assumption violated (a message {link})", link = id.link),
-        moment: Some(moment),
-        meaning: format!("{}.", format::capital(banner)),
-        history: false,
-    })
-}
-
-/// Clocks that run, or have run, fast or slow. The tolerated drift is a parameter of the protocol, so this
-/// only reports that they drift.
-pub(crate) fn drift(run: &dyn Run) -> Option<Chip> {
-    let banner = banner(run, Assumption::BoundedDrift)?;
-    let made = run.script().iter().take(run.applied()).filter_map(|entry| match entry.what {
-        Intervention::ClockDrift(id, ppm) if ppm != 0 => Some(id),
-        _ => None,
-    });
-    let now = run.topology().servers().filter(|&id| run.clock(id).1 != 0);
-    let who = BTreeSet::from_iter(made.chain(now));
-    (!who.is_empty()).then(|| Chip {
-        mood: Mood::Note,
-        text: say!("clocks drift ({who})", who = format::names(who)),
-        moment: None,
-        meaning: format!("{}.", format::capital(banner)),
-        history: false,
-    })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::explanation;
-
-    #[test]
-    fn an_explanation_does_not_repeat_the_title() {
-        for (note, how) in [
-            ("Always ready.", None),
-            ("Always ready: n2, n3.", Some("n2, n3.")),
-            ("Always ready servers answer.", Some("Always ready servers answer.")),
-            ("n2 is busy.", Some("n2 is busy.")),
-        ] {
-            assert_eq!(explanation("Always ready", note), how, "{note}");
-        }
-    }
 }
