@@ -4,6 +4,7 @@ use netsplit_sim::describe::ParamValue;
 use netsplit_sim::time::SimTime;
 use netsplit_words::word;
 
+use super::lab_control::{CONSISTENCY_LEVELS, Control, DESIGNS, QUORUMS, SERVERS};
 use crate::document::run_record::RunRecord;
 use crate::document::{Scenario, Speed};
 use crate::gallery;
@@ -19,21 +20,19 @@ pub struct Lab {
     pub paths: &'static [&'static str],
     /// The slower scenarios that links and lessons name. They keep their runs, and still open as this lab.
     superseded: &'static [&'static str],
-    /// The name of a real system that it can become, and its scenario as that.
-    pub real: Option<(&'static str, &'static str)>,
-    /// What its control changes.
-    pub control: LabControl,
+    /// The real system that it can become.
+    pub real: Option<RealSystem>,
+    control: &'static Control,
 }
 
-/// The kinds of control.
+/// A lab as a real system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LabControl {
-    /// The parameter `design`: CP or AP.
-    Design,
-    /// The parameters `n`, `r` and `w`.
-    Replicas,
-    /// The number of servers.
-    Servers,
+pub struct RealSystem {
+    /// The system's name.
+    pub name: &'static str,
+    /// The lab's scenario as that.
+    pub path: &'static str,
+    control: &'static Control,
 }
 
 /// The labs in the order of the page's header.
@@ -43,21 +42,25 @@ pub const LABS: [Lab; 3] = [
         paths: &["register/lab-cp", "register/lab-ap"],
         superseded: &["register/cp-lab", "register/ap-lab"],
         real: None,
-        control: LabControl::Design,
+        control: &DESIGNS,
     },
     Lab {
         name: word!("Quorums"),
         paths: &["quorum-replication/lab-nrw"],
         superseded: &["quorum-replication/lab"],
-        real: Some(("Cassandra", "quorum-replication/lab-cassandra")),
-        control: LabControl::Replicas,
+        real: Some(RealSystem {
+            name: "Cassandra",
+            path: "quorum-replication/lab-cassandra",
+            control: &CONSISTENCY_LEVELS,
+        }),
+        control: &QUORUMS,
     },
     Lab {
         name: word!("Raft"),
         paths: &[OPENING],
         superseded: &[gallery::FIRST],
-        real: Some(("etcd", "raft/lab-etcd")),
-        control: LabControl::Servers,
+        real: Some(RealSystem { name: "etcd", path: "raft/lab-etcd", control: &SERVERS }),
+        control: &SERVERS,
     },
 ];
 
@@ -77,8 +80,13 @@ impl Lab {
         (is_named || lab.superseded.iter().any(|path| scenario.is_from(path))).then_some(lab)
     }
 
+    /// Its control, which depends on whether this scenario is its real system.
+    pub fn control(self, scenario: &Scenario) -> &'static Control {
+        self.real.filter(|_| is_real(scenario)).map_or(self.control, |real| real.control)
+    }
+
     fn scenario(self, is_real: bool) -> Option<Scenario> {
-        scenario(if is_real { self.real?.1 } else { self.paths[0] })
+        scenario(if is_real { self.real?.path } else { self.paths[0] })
     }
 
     /// Makes a run this lab's real system, or its paper's again. The servers and the faults stay. Each system has its
@@ -138,14 +146,15 @@ impl Lab {
         let origin = scenario.origin()?.path;
         let paths = [self.paths, self.superseded].into_iter().find(|paths| paths.contains(&origin))?;
         let mut records = paths.iter().filter_map(|path| gallery::find(path)?.record().ok());
-        records.find(|record| record.scenario.params.get("design") == scenario.params.get("design"))
+        records
+            .find(|record| self.control.design_param(&record.scenario) == self.control.design_param(scenario))
     }
 }
 
 /// Whether this is the quorum lab with every server a replica, so that a coordinator belongs to its own quorum.
 pub fn shows_overlap(scenario: &Scenario) -> bool {
     scenario.params.get("n") == Some(&ParamValue::Number(scenario.nodes.into()))
-        && Lab::of(scenario).is_some_and(|lab| lab.control == LabControl::Replicas)
+        && Lab::of(scenario).is_some_and(|lab| lab.control.sets_quorums())
 }
 
 /// Cassandra has N replicas in each region, so N must not exceed the servers of one.
@@ -179,10 +188,10 @@ pub fn at_speed(time: SimTime, from: Speed, to: Speed) -> SimTime {
 }
 
 /// The consistency levels that differ within one region.
-pub const LEVELS: [Level; 5] = [Level::One, Level::Two, Level::Three, Level::Quorum, Level::All];
+pub(super) const LEVELS: [Level; 5] = [Level::One, Level::Two, Level::Three, Level::Quorum, Level::All];
 
 /// The replies that one of these levels needs; `None` if `n` replicas are too few for it.
-pub fn replies(level: &str, n: u16) -> Option<u16> {
+pub(super) fn replies(level: &str, n: u16) -> Option<u16> {
     let level = LEVELS.into_iter().chain(Level::ASCENDING).find(|it| it.name() == level)?;
     (1..=n).find(|count| fit_apart(&[(level, 0)], &[n as u8], &[*count as u8]))
 }

@@ -3,10 +3,11 @@
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, html};
 
-use super::{BELOW, DetailsProps};
+use super::DetailsProps;
 use crate::state::model::Model;
 use crate::state::msg::{Choices, Frame, Msg, Panel};
 use crate::state::options::Controls;
+use crate::state::panel::Area;
 use crate::widgets::button::{ButtonStyle, toggle};
 use crate::widgets::icon::Icon;
 
@@ -19,7 +20,7 @@ pub(super) fn buttons(props: &DetailsProps, shown: Panel) -> Html {
         props.app.read(|model| (model.options().controls == Controls::Full, model.options().embed));
     html! {
         <>
-            if MEASURES.contains(&shown) && props.panels.of(&MEASURES) == MEASURES { { views(props, shown) } }
+            if MEASURES.contains(&shown) && MEASURES.iter().all(|it| props.panels.has(*it)) { { views(props, shown) } }
             if can_seek && MEASURES.contains(&shown) { { run_to_end(props) } }
             // An embedded page has the size that its host gives it, and Escape leaves it.
             if !is_embedded { { fill(props) } }
@@ -29,7 +30,7 @@ pub(super) fn buttons(props: &DetailsProps, shown: Panel) -> Html {
 
 /// The tabs of the sheet leave no room beside them, so it has the buttons only where they matter most.
 pub(super) fn of_sheet(props: &DetailsProps, shown: Panel) -> Html {
-    let wants_width = props.frame == Frame::Beside && BELOW.contains(&shown);
+    let wants_width = props.frame == Frame::Beside && shown.area() == Area::Drawer;
     html! { if MEASURES.contains(&shown) || wants_width || props.choices.fills { <div class="panel-actions">{ buttons(props, shown) }</div> } }
 }
 

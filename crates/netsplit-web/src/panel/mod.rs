@@ -40,6 +40,7 @@ use crate::state::model::ui::diagram::Diagram;
 use crate::state::model::ui::history_view::HistoryViewState;
 use crate::state::msg::{Choices, Frame, Msg, Panel, Selection};
 use crate::state::options::Panels;
+use crate::state::panel::Area;
 use crate::state::stage_contract::AppHandle;
 use crate::widgets::button::icon_button;
 use crate::widgets::icon::Icon;
@@ -90,42 +91,6 @@ impl DetailsProps {
     }
 }
 
-/// Panels of the drawer.
-const BELOW: [Panel; 7] = [
-    Panel::Spacetime,
-    Panel::Log,
-    Panel::Traces,
-    Panel::History,
-    Panel::Metrics,
-    Panel::Answers,
-    Panel::Events,
-];
-/// Panels beside the stage.
-const BESIDE: [Panel; 7] =
-    [Panel::Lesson, Panel::Code, Panel::Inspector, Panel::Why, Panel::Settings, Panel::Script, Panel::Find];
-/// The panels that a closed sheet offers.
-const MAIN: [Panel; 5] = [Panel::Lesson, Panel::Code, Panel::Spacetime, Panel::History, Panel::Settings];
-/// The same under a load, where rates say more than single operations.
-const MAIN_UNDER_LOAD: [Panel; 5] =
-    [Panel::Lesson, Panel::Code, Panel::Traces, Panel::Metrics, Panel::Settings];
-/// Panels of the sheet.
-const ALL: [Panel; 14] = [
-    Panel::Lesson,
-    Panel::Code,
-    Panel::Spacetime,
-    Panel::Log,
-    Panel::Traces,
-    Panel::History,
-    Panel::Metrics,
-    Panel::Answers,
-    Panel::Events,
-    Panel::Inspector,
-    Panel::Why,
-    Panel::Settings,
-    Panel::Script,
-    Panel::Find,
-];
-
 /// The properties for rendering all panels.
 #[derive(Clone, PartialEq, Properties)]
 pub struct AllProps {
@@ -141,14 +106,14 @@ pub struct AllProps {
 pub fn Details(props: &AllProps) -> Html {
     let AllProps { turns, of } = props;
     let part = |revision| DetailsProps { revision, ..of.clone() };
-    let any = |all: &[Panel]| !of.panels.of(all).is_empty();
+    let any = |area| of.panels.tabs().any(|panel| panel.area() == area);
     let panels = if of.has_sheet() {
-        html! { if any(&ALL) && (of.has_tabs || of.there(of.sheet).is_some()) { <Sheet ..part(turns.drawer) /> } }
+        html! { if of.panels.tabs().next().is_some() && (of.has_tabs || of.there(of.sheet).is_some()) { <Sheet ..part(turns.drawer) /> } }
     } else {
         html! {
             <>
-                if any(&BELOW) && (of.has_tabs || of.there(of.drawer).is_some()) { <Drawer ..part(turns.drawer) /> }
-                if any(&BESIDE) { <Side ..part(turns.side) /> }
+                if any(Area::Drawer) && (of.has_tabs || of.there(of.drawer).is_some()) { <Drawer ..part(turns.drawer) /> }
+                if any(Area::Side) { <Side ..part(turns.side) /> }
             </>
         }
     };
@@ -193,7 +158,7 @@ fn side(props: &DetailsProps) -> Html {
     html! {
         <aside class="area-side panel" aria-label={say!("Side panel")}>
             <div class="panel-head">
-                { tabs(&props.app, say!("Side panel"), &props.panels.of(&BESIDE), props.side) }
+                { tabs(&props.app, say!("Side panel"), &props.panels.tabs_in(Area::Side), props.side) }
                 { icon_button(Icon::Close, say!("Close the side panel"), props.app.sends(Msg::Panel(shown))) }
             </div>
             { side_lesson(props, shown) }
@@ -224,8 +189,8 @@ fn sheet(props: &DetailsProps) -> Html {
     }
     let offered = props.app.read(|model| {
         let has_load = !model.session().run().extension().load.is_empty();
-        let main = if has_load { &MAIN_UNDER_LOAD } else { &MAIN };
-        props.panels.of(if shown.is_some() || model.options().panels.is_some() { &ALL } else { main })
+        let offers_all = shown.is_some() || model.options().panels.is_some();
+        Vec::from_iter(props.panels.tabs().filter(|panel| offers_all || panel.is_main(has_load)))
     });
     let keeps_lesson = props.frame == Frame::Beside && !props.choices.fills;
     html! {
@@ -324,66 +289,4 @@ pub(crate) fn space_time(props: &DetailsProps) -> Html {
 pub(crate) fn history(props: &DetailsProps) -> Html {
     let DetailsProps { app, revision, selection, looking, diagram, .. } = props.clone();
     html! { <HistoryPanel {app} {revision} {selection} {looking} {diagram} /> }
-}
-
-impl Panel {
-    /// The label of its tab.
-    pub fn title(self) -> &'static str {
-        match self {
-            Self::Spacetime => say!("Space-time"),
-            Self::Log => say!("Log / store"),
-            Self::Traces => say!("Traces"),
-            Self::History => say!("History"),
-            Self::Metrics => say!("Metrics"),
-            Self::Answers => say!("Answers"),
-            Self::Events => say!("Events"),
-            Self::Lesson => say!("Lesson"),
-            Self::Inspector => say!("Inspector"),
-            Self::Settings => say!("Settings"),
-            Self::Script => say!("Faults"),
-            Self::Code => say!("Code"),
-            Self::Find => say!("Find a run"),
-            Self::Why => say!("Why?"),
-        }
-    }
-
-    /// The id of its content, for its tab.
-    const fn id(self) -> &'static str {
-        match self {
-            Self::Spacetime => "panel-spacetime",
-            Self::Log => "panel-log",
-            Self::Traces => "panel-traces",
-            Self::History => "panel-history",
-            Self::Metrics => "panel-metrics",
-            Self::Answers => "panel-answers",
-            Self::Events => "panel-events",
-            Self::Lesson => "panel-lesson",
-            Self::Inspector => "panel-inspector",
-            Self::Settings => "panel-settings",
-            Self::Script => "panel-script",
-            Self::Code => "panel-code",
-            Self::Find => "panel-find",
-            Self::Why => "panel-why",
-        }
-    }
-
-    /// The id of its tab.
-    const fn tab_id(self) -> &'static str {
-        match self {
-            Self::Spacetime => "tab-spacetime",
-            Self::Log => "tab-log",
-            Self::Traces => "tab-traces",
-            Self::History => "tab-history",
-            Self::Metrics => "tab-metrics",
-            Self::Answers => "tab-answers",
-            Self::Events => "tab-events",
-            Self::Lesson => "tab-lesson",
-            Self::Inspector => "tab-inspector",
-            Self::Settings => "tab-settings",
-            Self::Script => "tab-script",
-            Self::Code => "tab-code",
-            Self::Find => "tab-find",
-            Self::Why => "tab-why",
-        }
-    }
 }

@@ -4,7 +4,6 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::{Callback, Html, KeyboardEvent, MouseEvent, html};
 
-use super::ALL;
 use super::actions::MEASURES;
 use crate::browser;
 use crate::state::model::Model;
@@ -45,13 +44,7 @@ pub(crate) fn buttons(app: &AppHandle, model: &Model) -> Html {
     let button = |panel: Panel| {
         html! { <button type="button" class="button framed" name={panel.tab_id()} onclick={app.sends(Msg::Panel(panel))}>{ panel.title() }</button> }
     };
-    model
-        .shown_panels()
-        .of(&ALL)
-        .into_iter()
-        .filter(|panel| !open.contains(&Some(*panel)))
-        .map(button)
-        .collect()
+    model.shown_panels().tabs().filter(|panel| !open.contains(&Some(*panel))).map(button).collect()
 }
 
 fn tab(app: &AppHandle, panel: Panel, title: &'static str, chosen: bool, stop: bool) -> Html {
@@ -88,7 +81,7 @@ fn neighbour(key: &str, panels: &[Panel], shown: Option<Panel>) -> Option<Panel>
 }
 
 fn focus(panel: Panel) {
-    let tab = browser::document().and_then(|document| document.get_element_by_id(panel.tab_id()));
+    let tab = browser::document().and_then(|document| document.get_element_by_id(&panel.tab_id()));
     if let Some(tab) = tab.and_then(|tab| tab.dyn_into::<HtmlElement>().ok()) {
         // Focus stays where it is if the tab cannot be focused.
         let _taken = tab.focus();

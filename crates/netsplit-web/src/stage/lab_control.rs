@@ -1,11 +1,7 @@
 //! The decisive control of a lab, below its drawing, with what the setting means.
 
-use std::fmt::Display;
-use std::ops::RangeInclusive;
-
-use netsplit_scenarios::gallery::labs::{self, LabControl, shows_overlap};
-use netsplit_scenarios::registry::level::Level;
-use netsplit_sim::describe::ParamValue;
+use netsplit_scenarios::gallery::lab_control::{Choice, Control, Field};
+use netsplit_scenarios::gallery::labs;
 use netsplit_words::{say, told};
 use web_sys::HtmlSelectElement;
 use yew::prelude::{Event, Html, TargetCast, classes, html};
@@ -22,19 +18,17 @@ use crate::widgets::button::toggle;
 pub(crate) fn lab_control(app: &AppHandle) -> Html {
     app.read(|model| {
         let Some(lab) = model.lab() else { return Html::default() };
-        let is_real = labs::is_real(model.session().scenario());
+        let (session, scenario) = (model.session(), model.session().scenario());
         let real = real_switch(app, model).filter(|_| has_room_for_switch(&model.layout()));
         let real = real.map(|switch| html! { <span class="reach lab-real">{ switch }</span> });
-        let (control, meaning) = match lab.control {
-            LabControl::Design => design(app, model),
-            LabControl::Replicas if is_real => levels(app, model),
-            LabControl::Replicas => replicas(app, model),
-            LabControl::Servers => servers(app, model),
-        };
-        let has_levels = is_real && lab.control == LabControl::Replicas;
+        let control = lab.control(scenario);
+        let fields = control.fields(scenario).into_iter().map(|Field { label, choices }| match label {
+            Some(label) => list(app, label, choices),
+            None => buttons(app, choices, both(app, model, control)),
+        });
         html! {
-            <fieldset class={classes!("lab", has_levels.then_some("has-levels"))} aria-label={told(lab.name)} disabled={!is_offered(model)}>
-                { real }{ control }<p>{ meaning }</p>
+            <fieldset class={classes!("lab", control.has_levels().then_some("has-levels"))} aria-label={told(lab.name)} disabled={!is_offered(model)}>
+                { real }{ for fields }<p>{ control.meaning(session.record(), session.run()) }</p>
             </fieldset>
         }
     })
@@ -55,122 +49,40 @@ pub(crate) fn has_room_for_switch(layout: &Layout) -> bool {
 /// The switch between a lab's paper and its real system.
 pub(crate) fn real_switch(app: &AppHandle, model: &Model) -> Option<Html> {
     // The author of an embed has chosen its system, and the very first screen has enough to take in.
-    let (name, _) = model.lab()?.real.filter(|_| !model.options().embed && !model.ui().greets)?;
+    let name = model.lab()?.real.filter(|_| !model.options().embed && !model.ui().greets)?.name;
     let is_real = labs::is_real(model.session().scenario());
     Some(toggle(&say!("as {name}", name), is_real, app.sends(Msg::Lab(Setting::Real(!is_real)))))
 }
 
-fn design(app: &AppHandle, model: &Model) -> (Html, String) {
-    let current = match model.session().scenario().params.get("design") {
-        Some(ParamValue::Name(name)) => name.as_str(),
-        _ => "",
-    };
-    let choice = |design: &'static str| {
-        toggle(&design.to_ascii_uppercase(), design == current, app.sends(Msg::Lab(Setting::Design(design))))
-    };
-    let other = ParamValue::Name(if current == "cp" { "ap" } else { "cp" }.to_owned());
+/// The button that shows the other design beside this one, once there is a wall to compare them by.
+fn both(app: &AppHandle, model: &Model, control: &Control) -> Option<Html> {
+    let (param, other) = control.other_design(model.session().scenario())?;
     let layout = model.layout();
     let has_room_for_two = !layout.rows.is_narrow || layout.height >= 640.0;
-    let both = (has_room_for_two && !model.session().run().walls().is_empty())
-        .then(|| toggle(say!("Both"), false, app.sends(Msg::Compare(CompareWith::Param("design", other)))));
-    let meaning = match current {
-        "cp" => say!("answers only with a majority"),
-        "ap" => say!("always answers, from its own copy"),
-        _ => "",
+    (has_room_for_two && !model.session().run().walls().is_empty())
+        .then(|| toggle(say!("Both"), false, app.sends(Msg::Compare(CompareWith::Param(param, other)))))
+}
+
+fn buttons(app: &AppHandle, choices: Vec<Choice>, last: Option<Html>) -> Html {
+    let button = |Choice { text, is_current, values }| {
+        toggle(&text, is_current, app.sends(Msg::Lab(Setting::Values(values))))
     };
-    (
-        html! { <span class="reach" translate="no">{ choice("cp") }{ choice("ap") }{ both }</span> },
-        meaning.to_owned(),
-    )
+    html! { <span class="reach" translate="no">{ for choices.into_iter().map(button) }{ last }</span> }
 }
 
-fn replicas(app: &AppHandle, model: &Model) -> (Html, String) {
-    let [n, r, w] = ["n", "r", "w"].map(|name| match model.session().scenario().params.get(name) {
-        Some(ParamValue::Number(count)) => *count as u16,
-        _ => 1,
-    });
-    let control = html! {
-        <>
-            { number(app, "N", n, 2..=Setting::MOST_SERVERS, move |n| Setting::Replicas([n, r, w])) }
-            { number(app, "R", r, 1..=n, move |r| Setting::Replicas([n, r, w])) }
-            { number(app, "W", w, 1..=n, move |w| Setting::Replicas([n, r, w])) }
-        </>
-    };
-    (control, overlap(r + w > n, model))
-}
-
-fn levels(app: &AppHandle, model: &Model) -> (Html, String) {
-    let params = &model.session().scenario().params;
-    let n = if let Some(ParamValue::Number(count)) = params.get("n") { *count as u16 } else { 1 };
-    let [read, write] = ["read_level", "write_level"].map(|param| {
-        let mut names = labs::LEVELS.into_iter().chain(Level::ASCENDING).map(Level::name);
-        names
-            .find(|name| matches!(params.get(param), Some(ParamValue::Name(set)) if set == name))
-            .unwrap_or_default()
-    });
-    let all = || labs::LEVELS.map(Level::name).into();
-    let control = html! {
-        <>
-            { number(app, "N", n, 2..=Setting::MOST_SERVERS, move |n| Setting::Levels(n, [read, write])) }
-            { list(app, "R", read, all(), move |read| Setting::Levels(n, [read, write])) }
-            { list(app, "W", write, all(), move |write| Setting::Levels(n, [read, write])) }
-        </>
-    };
-    let meaning = match labs::replies(read, n).zip(labs::replies(write, n)) {
-        _ if model.session().record().regions().is_some() => String::new(),
-        Some((r, w)) => overlap(r + w > n, model),
-        None => say!("This level needs more than N replicas").to_owned(),
-    };
-    (control, meaning)
-}
-
-fn overlap(always: bool, model: &Model) -> String {
-    let meaning = match always {
-        false => say!("R + W ≤ N: a read can miss a write"),
-        true if shows_overlap(model.session().scenario()) => say!("R + W > N: reads overlap writes"),
-        // With more servers than N, stand-ins may take a write that no read reaches.
-        true => "",
-    };
-    meaning.to_owned()
-}
-
-fn servers(app: &AppHandle, model: &Model) -> (Html, String) {
-    let count = model.session().scenario().nodes;
-    let control = number(app, say!("Servers"), count, 2..=Setting::MOST_SERVERS, Setting::Servers);
-    // Once the voters change, the stage states their majority.
-    let all_vote = model.session().run().membership().is_none_or(|all| all.is_fixed);
-    (control, if all_vote { say!("a majority is {count}", count = count / 2 + 1) } else { String::new() })
-}
-
-fn number(
-    app: &AppHandle,
-    name: &'static str,
-    value: u16,
-    range: RangeInclusive<u16>,
-    setting: impl Fn(u16) -> Setting + 'static,
-) -> Html {
-    list(app, name, value, (value.min(*range.start())..=value.max(*range.end())).collect(), setting)
-}
-
-fn list<T: Copy + Display + PartialEq + 'static>(
-    app: &AppHandle,
-    name: &'static str,
-    value: T,
-    mut all: Vec<T>,
-    setting: impl Fn(T) -> Setting + 'static,
-) -> Html {
-    if !all.contains(&value) {
-        all.push(value);
-    }
+fn list(app: &AppHandle, label: &'static str, choices: Vec<Choice>) -> Html {
+    let current = choices.iter().find(|it| it.is_current).map(|it| it.text.clone()).unwrap_or_default();
     // An option that the user has touched ignores `selected`, so the key replaces the options with the value.
-    let option = |one: &T| html! { <option key={format!("{value}-{one}")} selected={*one == value}>{ one.to_string() }</option> };
-    let (app, options) = (app.clone(), Html::from_iter(all.iter().map(option)));
+    let option = |Choice { text, is_current, .. }: &Choice| {
+        html! { <option key={format!("{current}-{text}")} selected={*is_current}>{ text }</option> }
+    };
+    let (app, options) = (app.clone(), Html::from_iter(choices.iter().map(option)));
     let onchange = move |event: Event| {
         let Some(select) = event.target_dyn_into::<HtmlSelectElement>() else { return };
-        let Some(chosen) = all.iter().find(|one| one.to_string() == select.value()) else { return };
+        let Some(chosen) = choices.iter().find(|choice| choice.text == select.value()) else { return };
         // The list shows the run's value, also if the change is refused.
-        select.set_value(&value.to_string());
-        app.send(Msg::Lab(setting(*chosen)));
+        select.set_value(&current);
+        app.send(Msg::Lab(Setting::Values(chosen.values.clone())));
     };
-    html! { <label>{ name }<select class="field" translate="no" aria-label={name} {onchange}>{ options }</select></label> }
+    html! { <label>{ label }<select class="field" translate="no" aria-label={label} {onchange}>{ options }</select></label> }
 }

@@ -1,12 +1,11 @@
 //! What a lab says once the reader has changed something, with the next move.
 
-use netsplit_scenarios::gallery::labs::{Lab, LabControl};
-use netsplit_sim::describe::ParamValue;
+use netsplit_scenarios::gallery::labs::Lab;
 use netsplit_sim::intervention::Intervention;
 use netsplit_view::stage::groups::Partition;
 use netsplit_view::text::lab_note::{self, Miss};
 use netsplit_view::text::wall_effect::WallEffect;
-use netsplit_words::say;
+use netsplit_words::{say, told};
 
 use super::lab_control::is_offered;
 use super::sentence::{Sentence, is_watched};
@@ -30,7 +29,7 @@ pub(crate) fn lab_sentence(model: &Model, side: Side) -> Option<Sentence> {
     }
     let note = lab_note::healing(run).or(election).or_else(|| lab_note::rival_write(run));
     note.map(Sentence::Situation).or_else(|| countdown(model, session)).or_else(|| {
-        design(model, session).or_else(|| situation(model, session, lab)).map(Sentence::Situation)
+        design(model, session, lab).or_else(|| situation(model, session, lab)).map(Sentence::Situation)
     })
 }
 
@@ -42,13 +41,9 @@ fn situation(model: &Model, session: &Session, lab: Lab) -> Option<String> {
         let text = say!("The network is whole again. Try the wall somewhere else, or another setting.");
         return (lab_note::is_healed(session.run()) && model.offers_tools()).then(|| text.to_owned());
     };
-    let next = match (lab.control, design_of(session)) {
-        _ if !effect.has_shown() || !is_offered(model) => "",
-        (LabControl::Design, Some("cp")) => say!("Now try AP."),
-        (LabControl::Design, _) => say!("Now remove the wall, or try CP."),
-        (LabControl::Replicas, _) => say!("Now try another R or W."),
-        (LabControl::Servers, _) => say!("Now remove the wall."),
-    };
+    let scenario = session.scenario();
+    let next =
+        if effect.has_shown() && is_offered(model) { lab.control(scenario).next(scenario) } else { "" };
     Some([&effect.sentence(), " ", next].concat().trim_end().to_owned())
 }
 
@@ -65,18 +60,10 @@ fn countdown(model: &Model, session: &Session) -> Option<Sentence> {
 }
 
 /// Beside the other design, each says what it does about a wall.
-fn design(model: &Model, session: &Session) -> Option<String> {
+fn design(model: &Model, session: &Session, lab: Lab) -> Option<String> {
     model.sides().versus().filter(|_| !session.run().walls().is_empty())?;
-    match design_of(session)? {
-        "cp" => Some(say!("CP: a side without a majority refuses.").to_owned()),
-        "ap" => Some(say!("AP: each side answers from its own copy.").to_owned()),
-        _ => None,
-    }
-}
-
-fn design_of(session: &Session) -> Option<&str> {
-    let ParamValue::Name(design) = session.scenario().params.get("design")? else { return None };
-    Some(design)
+    let design = lab.control(session.scenario()).design(session.scenario())?;
+    Some(told(design.at_wall).to_owned())
 }
 
 /// Replaces all walls with one that has something to show.

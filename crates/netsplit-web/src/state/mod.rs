@@ -12,6 +12,7 @@ pub mod model;
 pub mod msg;
 pub mod offline;
 pub mod options;
+pub mod panel;
 pub mod parameter;
 pub mod playback;
 pub mod search;

@@ -23,6 +23,7 @@ use super::model::ui::diagram::DiagramChange;
 use super::model::ui::history_view::HistoryViewChange;
 use super::model::{CompareWith, Effects, Model, Prediction};
 use super::options::Theme;
+pub use super::panel::Panel;
 use super::session::{BranchId, FoundRun, ScriptEdit, Sketch};
 use super::stage_contract::Side;
 
@@ -371,39 +372,6 @@ impl Default for Choices {
             question: Question::default(),
         }
     }
-}
-
-/// A panel shown in the drawer, side panel or sheet.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Panel {
-    /// Drawer: what happened, by time and participant.
-    Spacetime,
-    /// Drawer: entries aligned by index across nodes.
-    Log,
-    /// Drawer: the calls that one request caused. It replaces the log in a system that is a graph.
-    Traces,
-    /// Drawer: client requests and responses, as intervals.
-    History,
-    /// Drawer: latency, availability, staleness, cost.
-    Metrics,
-    /// Drawer: requests before, during and after a fault.
-    Answers,
-    /// Drawer: a sentence per event.
-    Events,
-    /// Side: the lesson that is open.
-    Lesson,
-    /// Side: the selection.
-    Inspector,
-    /// Side: parameters, flaws, and a description of the protocol.
-    Settings,
-    /// Side: the source code of a scripted protocol.
-    Code,
-    /// Side: the fault schedule.
-    Script,
-    /// Side: the search for a run, and the story of what it has found.
-    Find,
-    /// Side: the available questions, and the last answer.
-    Why,
 }
 
 /// Where the panels stand. The stage gets its space first.

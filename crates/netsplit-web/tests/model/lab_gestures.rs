@@ -160,7 +160,7 @@ fn a_classic_opens_on_its_stage_with_its_summary() {
 
 #[test]
 fn a_lab_that_is_spread_over_regions_fails_no_request() {
-    for path in LABS.iter().flat_map(|lab| lab.paths.iter().copied().chain(lab.real.map(|(_, path)| path))) {
+    for path in LABS.iter().flat_map(|lab| lab.paths.iter().copied().chain(lab.real.map(|real| real.path))) {
         let mut model = open(&format!("#scenario={path}"));
         model.update(Msg::set_up(|record| record.spread_over(PRESETS[0].regions())));
         assert!(model.ui().notices.iter().any(|notice| notice.text.contains("short timeouts")), "{path}");
@@ -230,7 +230,7 @@ fn the_wall_is_offered_only_after_the_visitor_has_seen_an_answer() {
 
 #[test]
 fn a_lab_becomes_its_real_system_under_the_same_wall_and_at_that_speed() {
-    for (path, (_, real)) in LABS.iter().filter_map(|lab| Some((lab.paths[0], lab.real?))) {
+    for (path, real) in LABS.iter().filter_map(|lab| Some((lab.paths[0], lab.real?.path))) {
         let (mut model, real) = (divided(path, 900), open(&format!("#scenario={real}")));
         let state = |model: &Model| (model.session().scenario().params.clone(), model.playback().speed);
         let before = state(&model);

@@ -19,6 +19,8 @@ use netsplit_view::summary::{Status, Summary};
 use netsplit_view::text::lab_note::{Miss, better_wall};
 use netsplit_web::state::lab::Setting;
 
+use crate::lab_settings;
+
 const CP: &str = "register/lab-cp";
 const AP: &str = "register/lab-ap";
 const QUORUMS: &str = "quorum-replication/lab-nrw";
@@ -43,15 +45,19 @@ fn variants(servers: u16) -> Vec<Variant> {
         Variant { record, needs }
     };
     let quorums = (1..=servers).flat_map(|r| (1..=servers).map(move |w| [r, w]));
-    let mut all =
-        Vec::from_iter(quorums.map(|[r, w]| variant(QUORUMS, Setting::Replicas([servers, r, w]), [r, w])));
-    all.extend([RAFT, ETCD].map(|path| variant(path, Setting::Servers(servers), [servers / 2 + 1; 2])));
+    let mut all = Vec::from_iter(
+        quorums.map(|[r, w]| variant(QUORUMS, lab_settings::replicas([servers, r, w]), [r, w])),
+    );
+    all.extend([RAFT, ETCD].map(|path| variant(path, lab_settings::servers(servers), [servers / 2 + 1; 2])));
     let levels = [("ONE", 1), ("QUORUM", servers / 2 + 1), ("ALL", servers)];
     for ((read, r), (write, w)) in levels.into_iter().zip(levels.into_iter().rev()) {
-        all.push(variant(CASSANDRA, Setting::Levels(servers, [read, write]), [r, w]));
+        all.push(variant(CASSANDRA, lab_settings::levels(servers, [read, write]), [r, w]));
     }
     if servers == 5 {
-        all.extend([variant(CP, Setting::Design("cp"), [3, 3]), variant(CP, Setting::Design("ap"), [1, 1])]);
+        all.extend([
+            variant(CP, lab_settings::design("cp"), [3, 3]),
+            variant(CP, lab_settings::design("ap"), [1, 1]),
+        ]);
     }
     all
 }
@@ -198,7 +204,7 @@ fn without_a_wall_every_setting_is_available_and_overlapping_quorums_are_consist
 #[test]
 fn as_cassandra_a_single_reply_still_shows_a_stale_read() {
     let mut record = lab(QUORUMS);
-    [Setting::Replicas([3, 1, 1]), Setting::Real(true)].into_iter().for_each(|it| it.apply(&mut record));
+    [lab_settings::replicas([3, 1, 1]), Setting::Real(true)].into_iter().for_each(|it| it.apply(&mut record));
     let waits = (0..20).map(|second| {
         let mut run = watched(&record, f64::from(second));
         let wall = better_wall(&*run, &Layout::of(&record)).unwrap();

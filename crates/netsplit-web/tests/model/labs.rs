@@ -14,6 +14,8 @@ use netsplit_web::state::model::{Model, cold_start};
 use netsplit_web::state::msg::Msg;
 use netsplit_web::state::options::Options;
 
+use crate::lab_settings;
+
 const CAP: Lab = LABS[0];
 const RAFT: Lab = LABS[2];
 const C1: NodeId = NodeId::client(0);
@@ -93,7 +95,7 @@ fn locks_hold_against_dropping_and_against_the_control() {
     let mut model = cold_start(&divided(CAP).shared(), Options::parse("?lock=faults,params"), true);
     let before = model.session().record().clone();
     send(&mut model, Msg::MoveNode(C1, ACROSS, StageSize::default()));
-    send(&mut model, Msg::Lab(Setting::Design("ap")));
+    send(&mut model, Msg::Lab(lab_settings::design("ap")));
     assert_eq!(*model.session().record(), before);
     assert!(!is_with_majority(&model));
 }
@@ -101,7 +103,7 @@ fn locks_hold_against_dropping_and_against_the_control() {
 #[test]
 fn ap_serves_the_minority_behind_the_same_wall() {
     let mut model = divided(CAP);
-    send(&mut model, Msg::Lab(Setting::Design("ap")));
+    send(&mut model, Msg::Lab(lab_settings::design("ap")));
     assert!(is_served_after(&model, 500) && !is_with_majority(&model));
     assert_eq!((model.lab(), model.session().scenario().title.as_str()), (Some(CAP), "CAP lab: available"));
 }
@@ -116,7 +118,7 @@ fn a_verdict_does_not_give_away_the_prediction_of_a_lesson() {
 fn the_stage_marks_as_many_replicas_as_a_read_and_a_write_need() {
     for [n, r, w] in [[3, 2, 2], [3, 1, 1], [5, 2, 4], [7, 7, 1]] {
         let mut model = cold_start("#scenario=quorum-replication/lab", Options::default(), true);
-        send(&mut model, Msg::Lab(Setting::Replicas([n, r, w])));
+        send(&mut model, Msg::Lab(lab_settings::replicas([n, r, w])));
         for millis in (1_000..7_000).step_by(250) {
             seek(&mut model, millis);
             let Overlap { written, read } = Overlap::of(model.session().run(), model.session().scenario());
@@ -157,9 +159,9 @@ fn a_server_changes_sides_on_every_kind_of_stage() {
 fn every_number_of_servers_keeps_the_clients_on_their_sides_and_the_first_brings_the_run_back() {
     let mut quorums = cold_start("#scenario=quorum-replication/lab", Options::default(), true);
     seek(&mut quorums, 3_600);
-    let replicas: fn(u16) -> Setting = |count| Setting::Replicas([count, 2, 2]);
+    let replicas: fn(u16) -> Setting = |count| lab_settings::replicas([count, 2, 2]);
     for (mut model, setting, with_c1) in
-        [(quorums, replicas, [1, 2, 3, 3, 4, 5]), (divided(RAFT), Setting::Servers, [1, 1, 2, 2, 2, 3])]
+        [(quorums, replicas, [1, 2, 3, 3, 4, 5]), (divided(RAFT), lab_settings::servers, [1, 1, 2, 2, 2, 3])]
     {
         let before = model.session().record().clone();
         for (count, with_c1) in (2..=7).zip(with_c1) {
@@ -188,7 +190,7 @@ fn a_client_that_has_changed_sides_has_a_link_there_and_stays_when_the_cluster_g
     let picture = stage(model.session().run(), &model.session().scene(StageSize::default()));
     assert!(picture.links.iter().any(|link| (link.a, link.b) == (NodeId::server(1), C1)));
     seek(&mut model, 4_000);
-    send(&mut model, Msg::Lab(Setting::Servers(7)));
+    send(&mut model, Msg::Lab(lab_settings::servers(7)));
     let run = model.session().run();
     assert_eq!(run.topology().servers().filter(|id| !run.is_cut(Link::new(C1, *id))).count(), 4);
     assert!(is_served_after(&model, 2_000));

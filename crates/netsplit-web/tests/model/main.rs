@@ -23,6 +23,7 @@ mod judging;
 mod kept_work;
 mod knobs;
 mod lab_gestures;
+mod lab_settings;
 mod lab_walls;
 mod labs;
 mod layout;

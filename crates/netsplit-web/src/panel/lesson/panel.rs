@@ -14,7 +14,7 @@ use crate::state::model::Model;
 use crate::state::model::teaching::change::{LessonChange, LessonEdit, Spot};
 use crate::state::model::teaching::learning::Learning;
 use crate::state::msg::{Dialog, Msg};
-use crate::state::options::PANELS;
+use crate::state::panel::Panel;
 use crate::state::stage_contract::AppHandle;
 
 /// The properties of the lesson panel.
@@ -87,7 +87,7 @@ fn draw(app: &AppHandle, learning: &Learning, heading: &NodeRef) -> Html {
 /// A sheet shows the lesson first, so the panel that the step asks for is offered as a button.
 fn step_panel(app: &AppHandle, learning: &Learning) -> Option<Html> {
     let name = learning.shown().stage.as_ref()?.show.as_deref()?;
-    let &(_, panel) = PANELS.iter().find(|(known, _)| *known == name)?;
+    let panel = Panel::named(name)?;
     let is_offered = |model: &Model| model.ui().has_sheet() && model.shown_panels().has(panel);
     app.read(is_offered).then(|| html! { <p>{ control(app, panel.title(), Msg::Panel(panel)) }</p> })
 }

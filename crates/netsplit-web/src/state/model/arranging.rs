@@ -6,7 +6,8 @@ use super::teaching::learning::Learning;
 use super::{Effects, Model};
 use crate::state::layout::{Content, FullScreen, Layout, Part, Task, Viewport};
 use crate::state::msg::{Frame, Panel, Popover};
-use crate::state::options::panels::{PANELS, Panels, is_below};
+use crate::state::options::panels::Panels;
+use crate::state::panel::Area;
 use crate::state::stage_contract::Side;
 
 impl Model {
@@ -33,7 +34,6 @@ impl Model {
     pub(crate) fn content(&self) -> Content {
         let (ui, panels, task) = (&self.ui, self.shown_panels(), self.task());
         let open = |panel: Option<Panel>| panel.filter(|panel| panels.has(*panel));
-        let available = || PANELS.iter().map(|(_, panel)| *panel).filter(|panel| panels.has(*panel));
         Content {
             task,
             is_presenting: ui.is_presenting,
@@ -41,8 +41,8 @@ impl Model {
             is_map: self.sides.active.run().map().is_some(),
             has_summary: ui.summary.is_some(),
             hides_verdicts: self.lesson.is_some() && self.keeps_verdict(),
-            has_tabs: available().any(|panel| Some(panel) != task.panel()),
-            has_drawer: available().any(is_below),
+            has_tabs: panels.tabs().any(|panel| Some(panel) != task.panel()),
+            has_drawer: panels.tabs().any(|panel| panel.area() == Area::Drawer),
             is_drawer_open: open(ui.drawer).is_some(),
             drawer_height: ui.choices.height,
             side: open(ui.side),

@@ -1,6 +1,6 @@
 //! A lesson's `do:` action, performed for the text of a host page.
 
-use netsplit_scenarios::gallery::labs::{self, LabControl};
+use netsplit_scenarios::gallery::labs;
 use netsplit_scenarios::lesson::Control;
 use netsplit_scenarios::lesson::action::LessonAction;
 use netsplit_sim::describe::ParamValue;
@@ -9,8 +9,8 @@ use netsplit_words::say;
 use super::teaching::change::LessonChange;
 use super::{Effects, Model, Notice, NoticeTone};
 use crate::state::lab::Setting;
-use crate::state::msg::Msg;
-use crate::state::options::{Lock, PANELS};
+use crate::state::msg::{Msg, Panel};
+use crate::state::options::Lock;
 
 impl Model {
     /// Performs an action such as `cut:n1|n2,n3`. The error says why it cannot be read, or why it was refused.
@@ -39,7 +39,7 @@ impl Model {
                 return Err(say!("{node} is not in this run.", node));
             }
             Control::Show(name)
-                if !PANELS.iter().any(|(known, panel)| known == name && self.shown_panels().has(*panel)) =>
+                if !Panel::named(name).is_some_and(|panel| self.shown_panels().has(panel)) =>
             {
                 return Err(say!("This page has no panel {name}. Add it to the option panels.", name));
             }
@@ -57,26 +57,7 @@ impl Model {
     /// A parameter of the lab's control changes as it does there, at the same moment of the run.
     fn lab_setting(&self, name: &str, value: &ParamValue) -> Option<Setting> {
         let scenario = self.sides.active.scenario();
-        match (self.lab()?.control, value) {
-            (LabControl::Design, ParamValue::Name(design)) if name == "design" => {
-                ["cp", "ap"].into_iter().find(|known| known == design).map(Setting::Design)
-            }
-            (LabControl::Replicas, ParamValue::Number(count)) if !labs::is_real(scenario) => {
-                let number = |param: &str| match scenario.params.get(param) {
-                    _ if param.eq_ignore_ascii_case(name) => u16::try_from(*count).ok(),
-                    Some(ParamValue::Number(count)) => u16::try_from(*count).ok(),
-                    _ => None,
-                };
-                let (n, is_n) = (number("n")?, name.eq_ignore_ascii_case("n"));
-                let allowed = if is_n { 2..=Setting::MOST_SERVERS } else { 1..=n };
-                let is_known = ["n", "r", "w"].iter().any(|param| param.eq_ignore_ascii_case(name));
-                (is_known && allowed.contains(&u16::try_from(*count).ok()?)).then_some(Setting::Replicas([
-                    n,
-                    number("r")?,
-                    number("w")?,
-                ]))
-            }
-            _ => None,
-        }
+        let lab = self.lab().filter(|_| !labs::is_real(scenario))?;
+        lab.control(scenario).values_after(name, value, scenario).map(Setting::Values)
     }
 }

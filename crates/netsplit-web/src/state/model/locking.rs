@@ -45,12 +45,13 @@ impl Model {
                         .map(str::to_owned)
                 })
             }
-            Msg::Lab(setting) => {
+            Msg::Lab(Setting::Values(values)) => {
                 let scenario = self.sides.active.scenario();
-                let mut changes = setting.params();
+                let mut changes = values.params.clone();
                 changes.retain(|(name, value)| scenario.params.get(*name) != Some(value));
-                self.locked(&Msg::Params(changes))
-                    .or_else(|| self.locked(&Msg::Servers(setting.servers(scenario)?)))
+                self.locked(&Msg::Params(changes)).or_else(|| {
+                    self.locked(&Msg::Servers(values.servers.filter(|count| *count != scenario.nodes)?))
+                })
             }
             Msg::Compare(CompareWith::Param(name, value)) => self.param_locked(name, value),
             Msg::Intervene {

@@ -42,12 +42,12 @@ impl Model {
 
     /// What a preset means for a tuned lab, whose speed and delays must change with its timeouts.
     pub(crate) fn lab_setting_for(&self, preset: &str) -> Option<Setting> {
-        let (real, _) = self.lab().filter(|_| is_tuned(self.sides.active.record()))?.real?;
-        Some(Setting::Real(real.eq_ignore_ascii_case(preset)))
+        let real = self.lab().filter(|_| is_tuned(self.sides.active.record()))?.real?;
+        Some(Setting::Real(real.name.eq_ignore_ascii_case(preset)))
     }
 
     /// Shows the same moment under another setting, and keeps playing.
-    pub(super) fn set_lab(&mut self, setting: Setting) -> Effects {
+    pub(super) fn set_lab(&mut self, setting: &Setting) -> Effects {
         let (speed, drive) = (self.sides.active.scenario().speed, self.playback.drive);
         let series = Series::with(self.ui.lab_series.take(), self.sides.active.record(), setting);
         let now = labs::at_speed(self.bound_for(), speed, series.record().scenario.speed);

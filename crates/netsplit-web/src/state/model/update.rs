@@ -8,6 +8,7 @@ use super::ui::diagram::{Bounds, DiagramChange};
 use super::{Effects, Model, NoticeTone, Ui};
 use crate::parts::{ANALYSIS, CHECKERS, CONTROLS, DIALOGS, LESSONS, MAP_EDITOR};
 use crate::state::msg::{Dialog, Msg, Panel, Popover, Selection};
+use crate::state::panel::Area;
 use crate::state::playback::{Drive, Ticked};
 use crate::state::session::{Place, end_of_micro};
 use crate::state::stage_contract::Side;
@@ -199,7 +200,7 @@ impl Model {
             }
             Msg::RestoreDraft(text) => self.restore_draft(text),
             Msg::Servers(count) => self.set_servers(count),
-            Msg::Lab(setting) => self.set_lab(setting),
+            Msg::Lab(setting) => self.set_lab(&setting),
             Msg::SetUp(edit) => self.set_up(&*edit.0),
             Msg::NewMap => (MAP_EDITOR.get()?.open_starter)(self)?,
             Msg::Map(command) => (command.0)(self),
@@ -305,22 +306,10 @@ impl Ui {
     }
 
     fn place_of(&mut self, panel: Panel) -> &mut Option<Panel> {
-        match panel {
+        match panel.area() {
             _ if self.has_sheet() => &mut self.sheet,
-            Panel::Spacetime
-            | Panel::Log
-            | Panel::Traces
-            | Panel::History
-            | Panel::Metrics
-            | Panel::Answers
-            | Panel::Events => &mut self.drawer,
-            Panel::Lesson
-            | Panel::Code
-            | Panel::Inspector
-            | Panel::Settings
-            | Panel::Script
-            | Panel::Find
-            | Panel::Why => &mut self.side,
+            Area::Drawer => &mut self.drawer,
+            Area::Side => &mut self.side,
         }
     }
 

@@ -29,7 +29,7 @@ use super::decimal;
 use choice::Named;
 pub use choice::{Controls, Lang, Motion, Theme, Verdict};
 pub use locks::{Lock, Locks};
-pub use panels::{PANELS, Panels};
+pub use panels::Panels;
 
 /// Presentation options from the URL.
 #[derive(Clone, Debug, PartialEq)]

@@ -2,7 +2,7 @@
 
 use netsplit_words::word;
 
-use crate::state::msg::Panel;
+use crate::state::panel::{Area, Panel};
 
 /// The set of available panels.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -13,24 +13,6 @@ pub enum Panels {
     /// Only these, possibly none.
     Only(Vec<Panel>),
 }
-
-/// Every panel with its name in the URL.
-pub const PANELS: [(&str, Panel); 14] = [
-    ("spacetime", Panel::Spacetime),
-    ("log", Panel::Log),
-    ("traces", Panel::Traces),
-    ("history", Panel::History),
-    ("metrics", Panel::Metrics),
-    ("answers", Panel::Answers),
-    ("events", Panel::Events),
-    ("lesson", Panel::Lesson),
-    ("inspector", Panel::Inspector),
-    ("why", Panel::Why),
-    ("settings", Panel::Settings),
-    ("script", Panel::Script),
-    ("code", Panel::Code),
-    ("find", Panel::Find),
-];
 
 /// Describes the values allowed in the URL.
 pub(super) const ALLOWED: &str = word!("all, none, or a comma-separated list of panels, such as log,events");
@@ -46,8 +28,7 @@ impl Panels {
             "none" => return Some(Self::NONE),
             _ => {}
         }
-        let named = |name: &str| PANELS.iter().find(|(known, _)| *known == name).map(|(_, panel)| *panel);
-        text.split(',').map(named).collect::<Option<_>>().map(Self::Only)
+        text.split(',').map(Panel::named).collect::<Option<_>>().map(Self::Only)
     }
 
     /// This set with one panel added or removed.
@@ -56,7 +37,7 @@ impl Panels {
             return self;
         }
         let there = |panel: &Panel| if *panel == one { is_there } else { self.has(*panel) };
-        Self::Only(PANELS.iter().map(|(_, panel)| *panel).filter(there).collect())
+        Self::Only(Panel::ALL.iter().copied().filter(there).collect())
     }
 
     /// Returns whether a panel is available.
@@ -75,9 +56,14 @@ impl Panels {
         }
     }
 
-    /// The panels in `all` that are available.
-    pub fn of(&self, all: &[Panel]) -> Vec<Panel> {
-        all.iter().copied().filter(|panel| self.has(*panel)).collect()
+    /// The available panels, in the order of the tabs.
+    pub fn tabs(&self) -> impl Iterator<Item = Panel> {
+        Panel::in_tab_order().filter(|panel| self.has(*panel))
+    }
+
+    /// Those of one area.
+    pub fn tabs_in(&self, area: Area) -> Vec<Panel> {
+        self.tabs().filter(|panel| panel.area() == area).collect()
     }
 
     /// `wanted` if it is available, otherwise the first panel in the same area of the page.
@@ -85,21 +71,7 @@ impl Panels {
         match self {
             Self::All => Some(wanted),
             Self::Only(some) if some.contains(&wanted) => Some(wanted),
-            Self::Only(some) => some.iter().copied().find(|panel| is_below(*panel) == is_below(wanted)),
+            Self::Only(some) => some.iter().copied().find(|panel| panel.area() == wanted.area()),
         }
     }
-}
-
-/// Returns whether a panel belongs in the drawer.
-pub const fn is_below(panel: Panel) -> bool {
-    matches!(
-        panel,
-        Panel::Spacetime
-            | Panel::Log
-            | Panel::Traces
-            | Panel::History
-            | Panel::Metrics
-            | Panel::Answers
-            | Panel::Events
-    )
 }

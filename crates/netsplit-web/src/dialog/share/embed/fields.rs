@@ -8,8 +8,8 @@ use super::form::{Form, Shape, Size};
 use super::{Choice, lock_name};
 use crate::state::options::choice::Named;
 use crate::state::options::locks::LOCKS;
-use crate::state::options::panels::PANELS;
 use crate::state::options::{Controls, Theme, Verdict};
+use crate::state::panel::Panel;
 
 /// All fields.
 pub(super) fn draw(form: &Form, choose: &Callback<Choice>) -> Html {
@@ -33,7 +33,7 @@ pub(super) fn draw(form: &Form, choose: &Callback<Choice>) -> Html {
             </div>
             <fieldset>
                 <legend>{ say!("Panels") }</legend>
-                { for PANELS.iter().map(|(name, panel)| check(panel.title(), form.panels.contains(name), toggled(|form| &mut form.panels, name), choose)) }
+                { for Panel::ALL.iter().map(|panel| check(panel.title(), form.panels.contains(&panel.name()), toggled(|form| &mut form.panels, panel.name()), choose)) }
             </fieldset>
             <fieldset>
                 <legend>{ say!("Readers may not change") }</legend>

@@ -6,8 +6,8 @@ use crate::files::markup::escaped;
 use crate::state::msg::Panel;
 use crate::state::options::choice::Named;
 use crate::state::options::locks::LOCKS;
-use crate::state::options::panels::{PANELS, is_below};
 use crate::state::options::{Controls, Theme, Verdict, parse_speed};
+use crate::state::panel::Area;
 
 /// The chosen options. The page's defaults are omitted from the URL.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -103,7 +103,7 @@ impl Size {
 
     /// Returns whether a panel goes below the stage rather than beside it. In narrow iframes, all panels do.
     fn has_below(self, panel: Panel) -> bool {
-        self != Self::Large || is_below(panel)
+        self != Self::Large || panel.area() == Area::Drawer
     }
 }
 
@@ -138,7 +138,7 @@ impl Form {
         put("play", self.play, "1".to_owned());
         put("speed", parse_speed(&self.speed).is_some(), self.speed.trim().to_owned());
         put("controls", self.controls != Controls::Full, self.controls.name().to_owned());
-        let panels = PANELS.iter().map(|(name, _)| *name).filter(|name| self.panels.contains(name));
+        let panels = Panel::ALL.iter().map(|panel| panel.name()).filter(|name| self.panels.contains(name));
         put("panels", !self.panels.is_empty(), panels.collect::<Vec<_>>().join(","));
         let locks = self.locks();
         put("lock", !locks.is_empty(), locks);
@@ -167,8 +167,7 @@ impl Form {
 
     /// A width and height that fit the stage and the initially open panels.
     fn pixels(&self, place: &Place<'_>) -> (&'static str, &'static str) {
-        let mut chosen =
-            PANELS.iter().filter(|(name, _)| self.panels.contains(name)).map(|(_, panel)| *panel);
+        let mut chosen = Panel::ALL.iter().copied().filter(|panel| self.panels.contains(&panel.name()));
         let (width, height) = self.size.pixels(chosen.any(|panel| self.size.has_below(panel)));
         // A lesson opens its own panel, unless other panels were chosen. A phone has it above the stage.
         let has_task = ["lesson=", "exercise="].iter().any(|item| self.fragment(place).contains(item));

@@ -116,10 +116,11 @@ impl Session {
             CompareWith::Scenario(path) => match netsplit_scenarios::gallery::find(path) {
                 // The other design of a lab is compared under the same walls.
                 Some(item)
-                    if Lab::of(self.scenario()).is_some_and(|lab| lab.paths.contains(&path))
-                        && let Some(design) = item.record()?.scenario.params.remove("design") =>
+                    if let Some(lab) = Lab::of(self.scenario()).filter(|lab| lab.paths.contains(&path))
+                        && let Some((param, design)) =
+                            lab.control(self.scenario()).design_param(&item.record()?.scenario) =>
                 {
-                    self.second(CompareWith::Param("design", design))
+                    self.second(CompareWith::Param(param, design))
                 }
                 Some(item) => Session::alone(item.record()?),
                 None => varied(&|_| {}),

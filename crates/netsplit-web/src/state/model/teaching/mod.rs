@@ -46,7 +46,7 @@ use self::change::{GoalMet, LessonChange};
 use self::learning::Learning;
 use super::{Effects, Model, Ui};
 use crate::state::msg::{Msg, Origin, Panel, Selection};
-use crate::state::options::{PANELS, Panels};
+use crate::state::options::Panels;
 use crate::state::stage_contract::Side;
 use crate::state::wall_lines::{sketch, with_wall_lines};
 
@@ -244,8 +244,8 @@ impl Model {
             Control::Reset => self.begin_step_again(),
             Control::Select(id) => self.apply(Msg::Select(Some(Selection::Node(id)))),
             Control::Show(name) => {
-                let panel = PANELS.iter().find(|(known, _)| *known == name);
-                self.ui.show(|ui| panel.into_iter().for_each(|(_, panel)| ui.open(*panel)))
+                let panel = Panel::named(&name);
+                self.ui.show(|ui| panel.into_iter().for_each(|panel| ui.open(panel)))
             }
             Control::Do(action) => self.perform(&action),
         }

@@ -12,7 +12,6 @@ use super::super::announcements::Announcer;
 use super::super::{Address, Effects, Model};
 use super::learning::Learning;
 use crate::state::msg::{Origin, Panel, Selection, Tool};
-use crate::state::options::PANELS;
 use crate::state::playback::{Drive, Playback};
 use crate::state::session::{Place, Session, end_of_micro};
 use crate::state::stage_contract::Side;
@@ -122,9 +121,9 @@ impl Model {
         }
         // A sheet has room for one panel, and the step's text comes first.
         let has_room = !self.ui.has_sheet() || !self.shown_panels().has(Panel::Lesson);
-        let named = PANELS.iter().find(|(name, _)| stage.show.as_deref() == Some(*name));
-        if let Some((_, panel)) = named.filter(|_| has_room) {
-            self.ui.open(*panel);
+        let named = stage.show.as_deref().and_then(Panel::named);
+        if let Some(panel) = named.filter(|_| has_room) {
+            self.ui.open(panel);
         }
         let mut effects = match stage.at {
             Some(at) => self.go_at_once(at),
