@@ -161,6 +161,9 @@ fn a_layer_uses_only_those_before_it_and_the_table_of_lazy_parts() {
             let own = layers.iter().position(|layer| *layer == module[0]);
             let allowed = &layers[..=own.unwrap_or_else(|| panic!("the table in lib.rs lacks {path}"))];
             let code = text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
+            // These lines only keep the released paths of deprecated items.
+            let lines = code.lines().filter(|line| !line.starts_with("pub use crate::compat::"));
+            let code = Vec::from_iter(lines).join("\n");
             let used = top_level_names(code.parse().expect("it is Rust"), module.len());
             let forbidden =
                 used.into_iter().filter(|used| used != "parts" && !allowed.contains(&used.as_str()));
@@ -218,6 +221,25 @@ fn the_page_names_no_protocol() {
                 names.iter().find(|name| names_it(&text, name) && !(is_glossary && **name == "quorum"));
             assert_eq!(named, None, "in {path}");
         }
+    }
+}
+
+/// The controls of the labs are data of `netsplit-scenarios`.
+#[test]
+fn the_page_names_no_parameter_of_a_lab() {
+    for (path, text) in sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates/netsplit-web/src")) {
+        let names = ["design", "cp", "ap", "n", "read_level", "write_level"];
+        assert_eq!(names.iter().find(|name| text.contains(&format!("\"{name}\""))), None, "in {path}");
+    }
+}
+
+#[test]
+fn deprecated_items_and_decisions_by_colour_are_in_compat() {
+    let all = sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates"));
+    for (path, text) in all.iter().filter(|(path, _)| path.contains("/src/") && !path.contains("/src/compat"))
+    {
+        let patterns = ["#[deprecated", "== Tone::Lead", "== Tone::Contend", "== Tone::Client", "Role::LIAR"];
+        assert_eq!(patterns.iter().find(|pattern| text.contains(*pattern)), None, "in {path}");
     }
 }
 

@@ -2,7 +2,6 @@
 
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::open::open;
-use netsplit_sim::describe::Tone;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::intervention::{Intervention, Scheduled};
 use netsplit_sim::random::{Draw, Purpose, Stream};
@@ -17,7 +16,7 @@ fn with_rules(rules: &Value) -> RunRecord {
 }
 
 fn leaders(run: &dyn Run) -> Vec<NodeId> {
-    let leads = |id: &NodeId| run.about().roles[usize::from(run.node(*id).role)].tone == Tone::Lead;
+    let leads = |id: &NodeId| run.about().roles[usize::from(run.node(*id).role)].name == "leader";
     run.topology().servers().filter(leads).collect()
 }
 

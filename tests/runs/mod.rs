@@ -3,6 +3,7 @@
 pub mod availability;
 mod cassandra_clients;
 mod etcd;
+mod facts;
 mod fault_rules;
 mod lost_writes;
 mod orders;
