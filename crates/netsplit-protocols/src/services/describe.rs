@@ -1,11 +1,10 @@
 //! How a map's instances and messages are shown.
 
 use std::collections::BTreeSet;
-use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use netsplit_map::{Kind, Part};
-use netsplit_sim::describe::graph::{Activity, Graph, RequestTrace, Sample, Usage};
+use netsplit_sim::describe::graph::MapDescription;
 use netsplit_sim::describe::state_facts::ServerFacts;
 use netsplit_sim::describe::{
     About, BadSetting, Describe, Facts, Field, Images, MessageView, NodeView, Settings, SideView, Window,
@@ -14,9 +13,6 @@ use netsplit_sim::describe::{
 use netsplit_sim::id::{NodeId, Topology};
 use netsplit_sim::limits::LOGGED_REQUESTS;
 use netsplit_sim::protocol::Message as _;
-use netsplit_sim::run::Run;
-use netsplit_sim::time::SimTime;
-use netsplit_sim::world::World;
 use netsplit_words::{say, word};
 
 use super::about::{ABOUT, WITH_FRESH_READS, kind, role};
@@ -147,32 +143,23 @@ impl Describe for Services {
         }
     }
 
-    fn graph(config: &Config) -> Option<Rc<Graph>> {
-        Some(Rc::clone(&config.graph))
+    fn map() -> Option<MapDescription<Self>> {
+        Some(MapDescription {
+            graph: |config| Rc::clone(&config.graph),
+            activity: graph::activity,
+            usage: |world, now| world.topology().servers().map(|id| graph::usage(world, now, id)).collect(),
+            series: graph::series,
+            traces: traces::traces,
+            request_of,
+        })
     }
+}
 
-    fn activity(world: &World<Self>, now: SimTime) -> Activity {
-        graph::activity(world, now)
-    }
-
-    fn usage(world: &World<Self>, now: SimTime) -> Vec<Usage> {
-        world.topology().servers().map(|id| graph::usage(world, now, id)).collect()
-    }
-
-    fn series(world: &World<Self>, now: SimTime, id: NodeId) -> Vec<Sample> {
-        graph::series(world, now, id)
-    }
-
-    fn traces(run: &dyn Run, requests: RangeInclusive<u32>) -> Vec<RequestTrace> {
-        traces::traces(run, &requests)
-    }
-
-    fn request_of(message: &Message) -> Option<u32> {
-        match message {
-            Message::Request(request) => Some(request.trace),
-            Message::Reply { trace, .. } => Some(*trace),
-            _ => None,
-        }
+fn request_of(message: &Message) -> Option<u32> {
+    match message {
+        Message::Request(request) => Some(request.trace),
+        Message::Reply { trace, .. } => Some(*trace),
+        _ => None,
     }
 }
 

@@ -7,7 +7,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::history::{Moment, Operation};
 use crate::id::{MessageId, NodeId};
+use crate::protocol::Protocol;
+use crate::run::Run;
 use crate::time::{SimDuration, SimTime};
+use crate::world::World;
 
 /// A run of a service map, at its cursor.
 pub trait MapRun {
@@ -23,6 +26,16 @@ pub trait MapRun {
     fn traces(&self, requests: RangeInclusive<u32>) -> Vec<RequestTrace>;
     /// The number of the request that an in-flight message belongs to.
     fn request_of(&self, id: MessageId) -> Option<u32>;
+}
+
+/// The functions behind a [`MapRun`]. Their time is never before the last step.
+pub struct MapDescription<P: Protocol> {
+    pub graph: fn(&P::Config) -> Rc<Graph>,
+    pub activity: fn(&World<P>, SimTime) -> Activity,
+    pub usage: fn(&World<P>, SimTime) -> Vec<Usage>,
+    pub series: fn(&World<P>, SimTime, NodeId) -> Vec<Sample>,
+    pub traces: fn(&dyn Run, &RangeInclusive<u32>) -> Vec<RequestTrace>,
+    pub request_of: fn(&P::Message) -> Option<u32>,
 }
 
 /// The structure of a system whose nodes have names and talk along edges. It is constant during a run.

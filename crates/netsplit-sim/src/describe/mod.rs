@@ -20,7 +20,6 @@ mod text;
 mod translated;
 
 use std::collections::BTreeSet;
-use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use netsplit_words::word;
@@ -499,34 +498,9 @@ pub trait Describe: Protocol {
     fn annotations(_world: &World<Self>, _now: SimTime) -> display::Annotations {
         display::Annotations::default()
     }
-    /// The system's structure, if its nodes have names and talk along edges.
+    /// What only the protocol of service maps describes.
     #[doc(hidden)]
-    fn graph(_config: &Self::Config) -> Option<Rc<graph::Graph>> {
-        None
-    }
-    /// What goes on in that graph at the time `now`, which is not before the last step.
-    #[doc(hidden)]
-    fn activity(_world: &World<Self>, _now: SimTime) -> graph::Activity {
-        graph::Activity::default()
-    }
-    /// What each server of that graph has done by `now`.
-    #[doc(hidden)]
-    fn usage(_world: &World<Self>, _now: SimTime) -> Vec<graph::Usage> {
-        Vec::new()
-    }
-    /// A server's load in each of the last whole seconds before `now`, oldest first.
-    #[doc(hidden)]
-    fn series(_world: &World<Self>, _now: SimTime, _id: NodeId) -> Vec<graph::Sample> {
-        Vec::new()
-    }
-    /// The traces of the requests with these numbers, as far as their events are retained and before the cursor.
-    #[doc(hidden)]
-    fn traces(_run: &dyn Run, _requests: RangeInclusive<u32>) -> Vec<graph::RequestTrace> {
-        Vec::new()
-    }
-    /// The number of the request that a message belongs to.
-    #[doc(hidden)]
-    fn request_of(_message: &Self::Message) -> Option<u32> {
+    fn map() -> Option<graph::MapDescription<Self>> {
         None
     }
     /// The "why not?" questions available at the cursor.

@@ -190,7 +190,7 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
     }
 
     fn map(&self) -> Option<&dyn MapRun> {
-        P::graph(self.world().config()).map(|_| self as &dyn MapRun)
+        P::map().map(|_| self as &dyn MapRun)
     }
 
     fn reconnects_to(&self, client: NodeId) -> Option<NodeId> {

@@ -74,7 +74,7 @@ pub fn configure<P: Describe>(settings: &Settings, topology: Topology) -> Result
     let load_limit = P::most_requests_of(configs.everybody()).map(unit);
     let functions = [Function::Read, Function::Write, Function::Cas, Function::Add, Function::Remove];
     configs.unsupported = functions.into_iter().filter(|it| !P::supports(configs.everybody(), *it)).collect();
-    let graph = P::graph(configs.everybody());
+    let graph = P::map().map(|map| (map.graph)(configs.everybody()));
     Ok(configs.extended(settings.extension.clone(), load_limit, graph))
 }
 

@@ -101,7 +101,7 @@ impl<P: Describe, O: Properties<P>> AnyWorld for Observed<P, O> {
     }
 
     fn usage(&self, now: SimTime) -> Vec<Usage> {
-        P::usage(&self.world, now)
+        P::map().map(|map| (map.usage)(&self.world, now)).unwrap_or_default()
     }
 
     fn share(&mut self) {
