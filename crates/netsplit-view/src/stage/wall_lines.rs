@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::layout::Layout;
+use super::wall::detour::Detours;
 use super::wall::{self, HandleKind, Side};
 use crate::geometry::{self, Point};
 use netsplit_scenarios::document::sketch::Sketch;
@@ -35,24 +36,27 @@ pub struct WallLines {
 /// How far beyond the box a line is drawn, in per-mille of the box: past every edge of the element.
 const BEYOND: f64 = 900.0;
 
-/// The lines of a sketch.
+/// The lines of a sketch. They bend around any node that it runs through.
 pub fn wall_lines(sketch: &Sketch, layout: &Layout, board: &Board) -> WallLines {
-    let line = to_the_edges(sketch, board);
+    let (detours, closed) = (Detours::of(sketch, layout, board.size), wall::is_closed(sketch));
+    let in_pixels =
+        |path, closed| Vec::from_iter(detours.applied(path, closed).into_iter().map(|at| board.to_px(at)));
+    let line = in_pixels(to_the_edges(sketch), closed);
     let tinted = smaller_side(sketch, layout);
     WallLines {
         passing: if sketch.one_way { passing(sketch, board) } else { Vec::new() },
         handles: handles(sketch, board),
-        region: region(sketch, tinted, board),
+        region: in_pixels(region(sketch, tinted), true),
         tinted,
-        closed: wall::is_closed(sketch),
+        closed,
         hatch: hatch(&line),
         line,
     }
 }
 
-fn to_the_edges(sketch: &Sketch, board: &Board) -> Vec<Point> {
+fn to_the_edges(sketch: &Sketch) -> Vec<Point> {
     if wall::is_closed(sketch) {
-        return wall::points(sketch).into_iter().map(|p| board.to_px(p)).collect();
+        return wall::points(sketch);
     }
     let mut path = wall::extended_path(sketch);
     let last = path.len().saturating_sub(1);
@@ -62,7 +66,7 @@ fn to_the_edges(sketch: &Sketch, board: &Board) -> Vec<Point> {
             path[end] = kept.map_or(path[inner], |(_, edge)| edge);
         }
     }
-    path.into_iter().map(|p| board.to_px(p)).collect()
+    path
 }
 
 /// The direction from the line's first point to its last, rotated by 45 degrees.
@@ -77,7 +81,7 @@ fn smaller_side(sketch: &Sketch, layout: &Layout) -> Side {
     if !wall::is_closed(sketch) && servers(&right) < servers(&left) { Side::Right } else { Side::Left }
 }
 
-fn region(sketch: &Sketch, side: Side, board: &Board) -> Vec<Point> {
+fn region(sketch: &Sketch, side: Side) -> Vec<Point> {
     let mut path = wall::points(sketch);
     if side == Side::Right {
         path.reverse();
@@ -85,7 +89,7 @@ fn region(sketch: &Sketch, side: Side, board: &Board) -> Vec<Point> {
     if !wall::is_closed(sketch) {
         path = geometry::left_region(&path);
     }
-    path.into_iter().map(|p| board.to_px(p)).collect()
+    path
 }
 
 fn handles(sketch: &Sketch, board: &Board) -> Vec<(HandleKind, Point)> {

@@ -11,6 +11,7 @@ use netsplit_words::say;
 use super::board::Board;
 use super::layout::Layout;
 use super::scene::Scene;
+use super::wall::detour::Detours;
 use super::wall::{self, Handle, HandleKind, Side};
 use super::wall_form::WallForm;
 use super::{graph, groups, placing};
@@ -118,19 +119,19 @@ pub fn walls(run: &dyn Run, scene: &Scene) -> Vec<WallPicture> {
 }
 
 fn drawn(run: &dyn Run, scene: &Scene, id: WallId, cuts: &BTreeSet<Link>, sketch: &Sketch) -> WallPicture {
-    let path = wall::drawn_path(sketch);
+    let straight = wall::drawn_path(sketch);
     WallPicture {
         id,
         closed: wall::is_closed(sketch),
         handles: wall::handles(sketch),
         label: if sketch.one_way { say!("wall, one way") } else { say!("wall, both ways") }.to_owned(),
         label_at: label_place(sketch),
-        stops: sketch.one_way.then(|| stops(sketch, &path)),
+        stops: sketch.one_way.then(|| stops(sketch, &straight)),
         name: wall::name(cuts, run.topology()),
         doors: sketch.doors.clone(),
         stale: &wall::cuts(sketch, &scene.layout, run.topology()) != cuts,
         cuts: cuts.len(),
-        path,
+        path: Detours::of(sketch, &scene.layout, scene.size).applied(straight, false),
     }
 }
 

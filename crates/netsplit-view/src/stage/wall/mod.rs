@@ -1,5 +1,7 @@
 //! Geometry of a drawn wall: which links it cuts, where they cross it, and how it is moved and rotated.
 
+pub(crate) mod detour;
+
 use std::collections::BTreeSet;
 
 use netsplit_scenarios::document::limits::SKETCH_REACH;
