@@ -85,8 +85,8 @@ fn decisions(run: &dyn Run, record: &RunRecord) -> Vec<(&'static str, String)> {
     let culprits = Vec::from_iter(run.violations().iter().map(|(_, it)| code::nodes_of(run, &it.note)));
     let board = Board::new(1_000.0, 600.0);
     let scene = Scene { layout: Layout::of(record), sketches: Sketches::default(), size: board.size };
-    let stage = StageContent::new(run, &record.scenario, &scene, &board, None);
-    let liars = Vec::from_iter(run.topology().servers().map(|id| stage.facts(id).class()));
+    let stage = StageContent::new(run, &record.scenario, &scene, (&board, None), None);
+    let liars = Vec::from_iter(run.topology().servers().map(|id| stage.facts(id).classes()));
     vec![
         ("digest", run.digest().to_string()),
         ("faults", format!("{:?}", run.script())),

@@ -80,8 +80,9 @@ async fn the_top_of_a_platforms_frame_has_the_task_and_its_next_action() {
 #[tokio::test]
 async fn the_shell_knows_the_box_of_the_cluster_before_the_module_has_loaded() {
     const SHELL: &str = "all('.shell-picture').map((it) => it.getBoundingClientRect()).map(({ x, y, width, height }) => [x, y, width, height])[0]";
-    const STAGE: &str = "((head, foot) => [head.x, head.bottom + 10 * head.width / all('.stage')[0].offsetWidth, head.width, foot.top])
-        (...all('.stage-head, .stage-foot').map((row) => row.getBoundingClientRect()))";
+    const STAGE: &str = "((head, foot, logs) => [head.x, head.bottom + 10 * head.width / all('.stage')[0].offsetWidth,
+            logs?.x > head.x + 2 ? logs.x - head.x : head.width, logs?.x < head.x + 2 ? logs.top : foot.top])
+        (...['.stage-head', '.stage-foot', '.log-ground'].map((part) => all(part)[0]?.getBoundingClientRect()))";
     tell("sizes-shell", async |story| {
         let (waiting, page) = (story.cold().await, story.fresh().await);
         let site = Host::new().with_folder(&dist()).withholding(".wasm").open("127.0.0.1");

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use netsplit_sim::describe::state_facts::{EntryKind, ServerFacts, SideFacts};
 use netsplit_sim::describe::{
-    About, Answer, Ask, BadSetting, Describe, Facts, Field, Images, LogCell, LogMark, LogPanel, MessageView,
-    NodeView, Panel, Paper, Question, Settings, SideView, Subject, Window,
+    About, Answer, Ask, BadSetting, Describe, Facts, Field, Images, LogCell, LogKind, LogMark, LogPanel,
+    MessageView, NodeView, Panel, Paper, Question, Settings, SideView, Subject, Window,
 };
 use netsplit_sim::id::{NodeId, Topology};
 use netsplit_sim::protocol::Message as _;
@@ -36,6 +36,7 @@ impl Describe for MultiPaxos {
         Facts::default()
             .with_leaders([role::LEADER])
             .with_candidates([role::PROPOSER])
+            .with_log(LogKind::Slots)
             .with_requests([kind::CLIENT_REQUEST])
     }
 
@@ -83,6 +84,7 @@ impl Describe for MultiPaxos {
         let Ballot { round, proposer } = disk.promised;
         ServerFacts {
             round: Some(u64::from(round) << 16 | u64::from(proposer.raw())),
+            epoch: Some(round.into()),
             ..ServerFacts::of_log(id, view, |index| kind_at(disk, index))
         }
     }

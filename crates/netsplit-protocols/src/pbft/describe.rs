@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use netsplit_sim::describe::state_facts::{ServerFacts, SideFacts};
 use netsplit_sim::describe::{
-    About, Answer, Ask, BadSetting, Describe, Facts, Images, MessageView, NodeView, Paper, Question,
+    About, Answer, Ask, BadSetting, Describe, Facts, Images, LogKind, MessageView, NodeView, Paper, Question,
     Settings, SideView, Subject, Window,
 };
 use netsplit_sim::id::{Link, MessageId, NodeId, Topology};
@@ -32,6 +32,7 @@ impl Describe for Pbft {
             .with_leaders([role::PRIMARY])
             .with_candidates([role::WAITING])
             .with_liars([role::LYING_PRIMARY, role::LIAR])
+            .with_log(LogKind::Slots)
             .with_requests([kind::REQUEST])
     }
 
@@ -61,7 +62,7 @@ impl Describe for Pbft {
         view: &NodeView,
     ) -> ServerFacts {
         let log = ServerFacts::of_log(id, view, |number| views::log::kind_at(disk, number));
-        ServerFacts { round: Some(disk.view.0), ..log }
+        ServerFacts { round: Some(disk.view.0), epoch: Some(disk.view.0), ..log }
     }
 
     fn role(config: &Config, server: Option<&Server>) -> u16 {

@@ -1,6 +1,6 @@
 //! Raft's static metadata: names, shapes, timers and properties.
 
-use netsplit_sim::describe::{About, Facts};
+use netsplit_sim::describe::{About, Facts, LogKind};
 use netsplit_sim::history::Function;
 
 use super::cards::{DEPARTURES, INTOLERABLE, MODEL_CARD, RULE_CARD};
@@ -42,6 +42,7 @@ pub(super) fn facts() -> Facts {
         .with_leaders([role::LEADER])
         .with_candidates([role::CANDIDATE, role::PRE_CANDIDATE])
         .with_requests([kind::CLIENT_REQUEST])
+        .with_log(LogKind::Matching)
         .with_refusals(refusals())
 }
 

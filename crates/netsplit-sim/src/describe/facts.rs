@@ -21,6 +21,17 @@ pub struct Facts {
     liveness: Vec<u16>,
     client_params: &'static [&'static str],
     has_deletes: bool,
+    log: Option<LogKind>,
+}
+
+/// How the servers' logs are related.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum LogKind {
+    /// An index and an epoch identify an entry and all before it. To replace an entry is to drop all after it.
+    Matching,
+    /// Each index is decided by itself, and one entry may have been accepted in several epochs.
+    Slots,
 }
 
 impl Facts {
@@ -70,6 +81,17 @@ impl Facts {
     #[must_use]
     pub fn with_deletes(self, has_deletes: bool) -> Self {
         Self { has_deletes, ..self }
+    }
+
+    /// Says that each server's view has a replicated log. The stage then shows them as one table.
+    #[must_use]
+    pub fn with_log(self, kind: LogKind) -> Self {
+        Self { log: Some(kind), ..self }
+    }
+
+    /// The kind of its replicated log, if it has one.
+    pub fn log(&self) -> Option<LogKind> {
+        self.log
     }
 
     /// Whether any role leads.

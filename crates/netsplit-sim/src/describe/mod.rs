@@ -40,7 +40,7 @@ use crate::world::World;
 
 #[expect(deprecated)]
 pub use crate::compat::Part;
-pub use facts::Facts;
+pub use facts::{Facts, LogKind};
 #[doc(hidden)]
 pub use netsplit_words::{argument, names_what_it_gets, takes_nothing};
 pub use paper::Paper;

@@ -8,8 +8,11 @@ use crate::id::NodeId;
 /// What the texts of a server's [`NodeView`] mean.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ServerFacts {
-    /// Its term, ballot or view. Candidates in the same election have the same one.
+    /// Its term, ballot or view. Candidates in the same election have the same one. In a protocol with a
+    /// [log](super::Facts::log), a later one is greater.
     pub round: Option<u64>,
+    /// The [epoch](super::LogCell::epoch) of the entries that are made in that round.
+    pub epoch: Option<u64>,
     /// A shorter badge, for where the whole one does not fit.
     pub brief_badge: Option<String>,
     /// `x=A`, if the server is running and that says all that it stores.

@@ -13,7 +13,8 @@ use crate::geometry::Point;
 use crate::stage::board::Board;
 use crate::stage::layout::Sizes;
 use crate::stage::link_picture::LinkPicture;
-use crate::stage::node_picture::{Answer, ClientPicture, NodeFacts, NodePicture, StorePicture};
+use crate::stage::logs::Entry;
+use crate::stage::node_picture::{Answer, CellPicture, ClientPicture, NodeFacts, NodePicture, StorePicture};
 use crate::stage::wall_picture::SideText;
 use crate::stage::words_place::{PlacedSide, side_lines};
 use crate::svg::path_data as svg;
@@ -36,8 +37,13 @@ pub fn round(picture: &NodePicture, sizes: &Sizes, left: f64, door: bool) -> Vec
 #[deprecated(note = "`picture` draws a whole stage")]
 pub fn store(picture: &StorePicture, top: f64, cell: f64) -> Content {
     let cells = if let StorePicture::Log { cells, .. } = picture { &cells[..] } else { &[] };
-    let entries =
-        cells.iter().filter_map(|it| Some((it.index, conventions::entry_kind(&it.label)?))).collect();
+    let entry = |cell: &CellPicture| {
+        let digit = |subscript: char| u64::from(subscript).saturating_sub('₀'.into());
+        let epoch =
+            cell.epoch.chars().fold(0_u64, |number, it| number.saturating_mul(10).saturating_add(digit(it)));
+        Entry { cell: cell.clone(), epoch, kind: conventions::entry_kind(&cell.label), is_doomed: false }
+    };
+    let entries = cells.iter().map(entry).collect();
     store_at(picture, &NodeFacts { entries, ..NodeFacts::default() }, Point::new(0.0, top), cell)
 }
 

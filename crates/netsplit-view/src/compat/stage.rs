@@ -120,7 +120,7 @@ pub(super) fn node_facts(picture: &NodePicture) -> NodeFacts {
     NodeFacts {
         is_liar: picture.role.letter == conventions::LIAR,
         brief_badge: conventions::brief_badge(&picture.badge),
-        entries: Vec::new(),
+        ..NodeFacts::default()
     }
 }
 

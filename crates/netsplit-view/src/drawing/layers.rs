@@ -7,10 +7,11 @@ use netsplit_scenarios::document::Scenario;
 use netsplit_sim::id::{Link, NodeId, WallId};
 use netsplit_sim::run::Run;
 
-use super::{Content, link, load};
+use super::{Content, link, load, log_table};
 use crate::stage::board::Board;
 use crate::stage::held_values::HeldValues;
 use crate::stage::link_picture::LinkPicture;
+use crate::stage::logs::{self, Logs};
 use crate::stage::node_labels::NodeLabels;
 use crate::stage::node_picture::{NodeFacts, TimerArc, timeout_arc};
 use crate::stage::overlap::Overlap;
@@ -18,6 +19,7 @@ use crate::stage::scene::Scene;
 use crate::stage::voters::Voters;
 use crate::stage::wall_lines::{WallLines, wall_lines};
 use crate::stage::wall_picture::SideLabel;
+use crate::stage::words_place::Area;
 use crate::stage::{self, StagePicture, display, graph, wall_form};
 use crate::svg::element::element;
 
@@ -70,28 +72,32 @@ pub struct StageContent {
     link_notes: Content,
     voters_key: Content,
     queues: Content,
+    log_table: Content,
 }
 
 impl StageContent {
     /// Shows the data of every server of a small cluster, even where the stage has no room for it beside the server.
-    /// It is for a text that may name the data. A graph or a figure shows it in its own way.
+    /// It is for a text that may name the data. A graph, a figure or a table of logs shows it in its own way.
     #[doc(hidden)]
     pub fn show_all_data(&mut self, run: &dyn Run, scene: &Scene, board: &Board) {
         let layout = &scene.layout;
-        if layout.diagram().is_none() && layout.plan().is_none() && layout.topology().servers <= 7 {
+        let has_own_way = layout.diagram().is_some() || layout.plan().is_some() || self.has_log_table();
+        if !has_own_way && layout.topology().servers <= 7 {
             self.labels.place_all_data(run, Rc::make_mut(&mut self.picture), layout.sizes(board.size), board);
         }
     }
 
-    /// Reads a run. In a presentation, the `selected` server stands out.
+    /// Reads a run. The board and the area of the `table` of logs are those of [`divide`](logs::room::divide). In a
+    /// presentation, the `selected` server stands out.
     pub fn new(
         run: &dyn Run,
         scenario: &Scenario,
         scene: &Scene,
-        board: &Board,
+        (board, table): (&Board, Option<Area>),
         selected: Option<NodeId>,
     ) -> Self {
-        let (mut picture, facts) = stage::stage_with_facts(run, scene);
+        let (mut picture, mut facts) = stage::stage_with_facts(run, scene);
+        let log_table = show_logs(run, scene, table, &mut picture, &mut facts);
         let overlap = Overlap::of(run, scenario);
         overlap.label(&mut picture);
         let (lines, annotations) = display::drawing(run, scene, board, selected)
@@ -103,7 +109,7 @@ impl StageContent {
         for (id, sketch) in picture.walls.iter().filter_map(|wall| scene.sketches.get_key_value(&wall.id)) {
             wall_pieces.entry(*id).or_insert_with(|| vec![wall_lines(sketch, &scene.layout, board)]);
         }
-        let labels = NodeLabels::new(run, &picture, &scene.layout, board);
+        let labels = NodeLabels::new(run, &picture, &scene.layout, board, table);
         let notes = picture.links.iter().filter_map(|one| Some(link::note_at(one, labels.note_of(one)?)));
         Self {
             link_notes: element!("g", "aria-hidden" = "true").with(notes.collect()).into(),
@@ -119,10 +125,16 @@ impl StageContent {
             bands: Content::List(
                 [overlap.bands(&scene.layout, board), voters.bands(&scene.layout, board)].concat(),
             ),
+            log_table,
             structure,
             annotations,
             queues: Content::List(load::queues(run, &scene.layout, board)),
         }
+    }
+
+    /// Whether the logs are shown as one table.
+    pub fn has_log_table(&self) -> bool {
+        self.log_table != Content::Nothing
     }
 
     /// The facts of one of the picture's servers.
@@ -137,7 +149,7 @@ impl StageContent {
     }
 
     /// The layers, from the bottom to the top.
-    pub fn layers(&self, scene: &Scene) -> [Layer<'_>; 14] {
+    pub fn layers(&self, scene: &Scene) -> [Layer<'_>; 15] {
         let (implied, others) =
             self.picture.links.iter().partition(|link| scene.layout.is_implied(Link::new(link.a, link.b)));
         [
@@ -149,6 +161,7 @@ impl StageContent {
             Layer::Drawn(&self.link_notes),
             Layer::Drawn(&self.voters_key),
             Layer::Walls,
+            Layer::Drawn(&self.log_table),
             Layer::Drawn(&self.annotations),
             Layer::Drawn(&self.queues),
             Layer::Servers,
@@ -157,4 +170,26 @@ impl StageContent {
             Layer::Messages,
         ]
     }
+}
+
+/// Returns the table of logs. Where it has no room, each server gets its row instead, which then has no gap.
+fn show_logs(
+    run: &dyn Run,
+    scene: &Scene,
+    table: Option<Area>,
+    picture: &mut StagePicture,
+    facts: &mut [NodeFacts],
+) -> Content {
+    if run.facts().log().is_none() {
+        return Content::Nothing;
+    }
+    let sizes = scene.layout.sizes(scene.size);
+    let logs = Logs::latest(
+        run,
+        table.as_ref().map_or(sizes.cells.clamp(1, logs::MOST_WITHOUT_GAP), log_table::columns),
+    );
+    logs.annotate(&mut picture.nodes, facts, sizes, table.is_some());
+    let cut_off =
+        picture.sides.iter().filter(|side| !side.able).flat_map(|side| side.members.iter().copied());
+    table.map_or(Content::Nothing, |area| log_table::table(&logs, &area, &Vec::from_iter(cut_off)))
 }

@@ -12,6 +12,7 @@ pub mod history;
 pub mod layers;
 pub mod link;
 pub mod load;
+mod log_table;
 pub mod node;
 pub mod plot;
 pub mod region;

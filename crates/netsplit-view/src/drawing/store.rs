@@ -4,8 +4,9 @@ use netsplit_sim::describe::state_facts::EntryKind;
 use netsplit_words::say;
 
 use crate::geometry::Point;
+use crate::stage::logs::{Entry, colour};
 use crate::stage::node_labels::earlier_width;
-use crate::stage::node_picture::{CellPicture, NodeFacts, StorePicture};
+use crate::stage::node_picture::{NodeFacts, StorePicture};
 use crate::svg::path_data as svg;
 
 use super::{Content, Element};
@@ -24,36 +25,34 @@ const PADDING: f64 = 3.0;
 pub fn store_at(picture: &StorePicture, facts: &NodeFacts, top: Point, cell: f64) -> Content {
     match picture {
         StorePicture::Nothing => Content::Nothing,
-        StorePicture::Log { earlier, cells } => log(*earlier, cells, facts, top, cell).into(),
+        StorePicture::Log { earlier, .. } => log(*earlier, &facts.entries, top, cell).into(),
         StorePicture::Rows { rows, more } => table(rows, *more, top).into(),
     }
 }
 
-fn log(earlier: u64, cells: &[CellPicture], facts: &NodeFacts, top: Point, step: f64) -> Box<Element> {
-    let left = top.x + (earlier_width(earlier) - cells.len() as f64 * step) / 2.0;
+fn log(earlier: u64, entries: &[Entry], top: Point, step: f64) -> Box<Element> {
+    let left = top.x + (earlier_width(earlier) - entries.len() as f64 * step) / 2.0;
     let more = (earlier > 0).then(|| {
         element!("text", "class" = "log-more", "x" = "-4", "y" = "13.5")
             .words(["+", &earlier.to_string()].concat())
     });
-    let cells =
-        cells.iter().enumerate().map(|(place, cell)| log_cell(cell, facts, place as f64 * step, step).into());
+    let height = (step * 0.8).clamp(14.0, 20.0);
+    let cell = |(place, entry)| log_cell(entry, Point::new(place as f64 * step, 0.0), step, height).into();
     element!("g", "class" = "store", "transform" = svg::translate(Point::new(left, top.y)))
-        .with(vec![more.into(), Content::List(cells.collect())])
+        .with(vec![more.into(), Content::List(entries.iter().enumerate().map(cell).collect())])
 }
 
-fn log_cell(cell: &CellPicture, facts: &NodeFacts, x: f64, step: f64) -> Box<Element> {
-    let kind = facts.entries.iter().find(|(index, _)| *index == cell.index).map(|(_, kind)| kind);
+/// An entry in a box of this size, whose upper left corner is `at`.
+pub(super) fn log_cell(entry: &Entry, at: Point, step: f64, height: f64) -> Box<Element> {
+    let Entry { cell, epoch, kind, is_doomed } = entry;
     let (label, fit) = match kind {
         Some(EntryKind::Read { .. }) => (word_for_read(step).to_owned(), Fit::Condensed),
         _ => fitted(&cell.label, step),
     };
-    let open = if cell.settled { None } else { Some("is-open") };
-    let volatile = if cell.durable { None } else { Some("is-volatile") };
-    let height = (step * 0.8).clamp(14.0, 20.0);
     let frame = element!("rect", "x" = "1", "width" = step - FRAME, "height" = height, "rx" = "4");
-    let epoch =
-        (fit == Fit::WithEpoch).then(|| element!("tspan", "class" = "epoch").words(cell.epoch.clone()));
-    let length = (fit == Fit::Condensed).then_some(step - FRAME - PADDING);
+    let number = (fit == Fit::WithEpoch && *epoch > 0)
+        .then(|| element!("tspan", "class" = "epoch", "dy" = "2").words(epoch.to_string()));
+    let length = (fit == Fit::Condensed).then_some((step - FRAME - PADDING).min(26.0));
     let words = element!(
         "text",
         "x" = step / 2.0,
@@ -61,12 +60,26 @@ fn log_cell(cell: &CellPicture, facts: &NodeFacts, x: f64, step: f64) -> Box<Ele
         "textLength" = length,
         "lengthAdjust" = length.map(|_| "spacingAndGlyphs"),
     )
-    .with(vec![Content::Words(label.into()), epoch.into()]);
-    let class =
-        [Some("log-cell"), open, volatile, (kind == Some(&EntryKind::Snapshot)).then_some("is-snapshot")];
-    element!("g", "class" = class, "transform" = svg::translate(Point::new(x, 0.0)))
-        .with(vec![element!("title").words(cell.title.clone()).into(), frame.into(), words.into()])
+    .with(vec![Content::Words(label.into()), number.into()]);
+    let stroke = is_doomed.then(|| {
+        let ends = [Point::new(3.0, height - 2.0), Point::new(step - 3.0, 2.0)];
+        element!("path", "class" = "log-strike", "d" = svg::path(&ends, false))
+    });
+    let class = [
+        Some("log-cell"),
+        colour(*epoch),
+        (!cell.settled).then_some("is-open"),
+        (!cell.durable).then_some("is-volatile"),
+        (*kind == Some(EntryKind::Snapshot)).then_some("is-snapshot"),
+    ];
+    let title = element!("title").words(cell.title.clone());
+    element!("g", "class" = class, "transform" = svg::translate(at))
+        .with(vec![title.into(), frame.into(), stroke.into(), words.into()])
         .keyed(cell.index)
+}
+
+fn word_for_read(width: f64) -> &'static str {
+    if width - FRAME >= 18.0 { say!("read") } else { say!("rd") }
 }
 
 /// How a label fits in its cell.
@@ -76,10 +89,6 @@ enum Fit {
     Alone,
     /// Compressed to less than its natural width.
     Condensed,
-}
-
-fn word_for_read(width: f64) -> &'static str {
-    if width - FRAME >= 18.0 { say!("read") } else { say!("rd") }
 }
 
 /// The part of a label that a cell of this width shows, and how it fits. The title has the full text.

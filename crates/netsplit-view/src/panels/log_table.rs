@@ -1,10 +1,8 @@
 //! The logs of all servers, aligned by index and with positions marked inline.
 
-use netsplit_sim::describe::state_facts::EntryKind;
 use netsplit_sim::describe::{LogPanel, Panel, Window};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::run::{Run, Status};
-use netsplit_words::say;
 
 use crate::stage::node_picture::{self, CellPicture, RolePicture};
 
@@ -77,26 +75,6 @@ pub fn list_table(run: &dyn Run, name: Option<&str>, first: Option<u64>, width: 
     let rows = servers().filter_map(|id| log_of(run, id, name, shown));
     let rows = rows.map(|(node, row, log)| fill(node, row, &log, &columns, run)).collect();
     LogTable { last, columns, rows }
-}
-
-/// The label and the meaning of the first read and of the first no-op in a table of this run.
-#[doc(hidden)]
-pub fn abbreviations(run: &dyn Run, table: &LogTable) -> Vec<(String, String)> {
-    let window = Window { first: table.columns.first().copied(), width: table.columns.len().max(1) as u64 };
-    let (mut read, mut no_op) = (None, None);
-    for row in &table.rows {
-        for (index, kind) in run.server_facts(row.node, &run.node_in(row.node, window)).entries {
-            let Some(cell) = row.cells.iter().flatten().find(|cell| cell.index == index) else { continue };
-            match kind {
-                EntryKind::Read { key } if read.is_none() => {
-                    read = Some((cell.label.clone(), say!("read {key}", key)));
-                }
-                EntryKind::NoOp => no_op = Some((cell.label.clone(), say!("no-op").to_owned())),
-                _ => {}
-            }
-        }
-    }
-    read.into_iter().chain(no_op).collect()
 }
 
 fn log_of(

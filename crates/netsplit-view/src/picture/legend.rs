@@ -70,7 +70,7 @@ fn cell(markup: &mut Markup, theme: Theme, at: Point, settled: bool) -> f64 {
     markup.leaf(if settled {
         frame.fill(theme.colour(Role::Raise)).stroke(theme.colour(Role::Faint), 1.0)
     } else {
-        frame.line(theme.colour(Role::Lead), 1.5).set("stroke-dasharray", "3 2")
+        frame.line(theme.colour(Role::Faint), 1.5).set("stroke-dasharray", "3 2")
     });
     16.0
 }

@@ -15,8 +15,9 @@ use crate::svg::path_data::num;
 use crate::tokens;
 
 /// The page's style sheets for drawings.
-const SHEETS: [&str; 9] = [
+const SHEETS: [&str; 10] = [
     include_str!("../../../../www/components/stage.css"),
+    include_str!("../../../../www/components/epochs.css"),
     include_str!("../../../../www/components/fault.css"),
     include_str!("../../../../www/components/wall.css"),
     include_str!("../../../../www/components/conditions.css"),

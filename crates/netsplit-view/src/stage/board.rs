@@ -15,7 +15,7 @@ pub struct Board {
 }
 
 /// The space between the row of narration and the box. The outline of the topmost server reaches into it.
-const PADDING: f64 = 10.0;
+pub(crate) const PADDING: f64 = 10.0;
 /// Below this height there is not enough room for text.
 const LOW: f64 = 340.0;
 

@@ -14,6 +14,8 @@ pub mod held_values;
 pub mod layout;
 pub mod link_picture;
 #[doc(hidden)]
+pub mod logs;
+#[doc(hidden)]
 pub mod node_labels;
 pub mod node_picture;
 #[doc(hidden)]

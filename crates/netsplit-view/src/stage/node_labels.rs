@@ -45,10 +45,17 @@ pub struct Label {
 }
 
 impl NodeLabels {
-    /// Places the labels of a picture of this run.
-    pub fn new(run: &dyn Run, picture: &StagePicture, layout: &Layout, board: &Board) -> Self {
+    /// Places the labels of a picture of this run. They keep clear of its `table` of logs.
+    pub fn new(
+        run: &dyn Run,
+        picture: &StagePicture,
+        layout: &Layout,
+        board: &Board,
+        table: Option<Area>,
+    ) -> Self {
         let sizes = layout.sizes(board.size);
         let mut space = Space::new(picture, board, sizes, reserved(layout, board));
+        space.labels.taken.extend(table);
         for node in picture.nodes.iter().filter(|node| !sizes.is_tight() && run.load(node.id).is_some()) {
             let (width, height) = QUEUE[usize::from(board.size.width < NARROW)];
             let middle = board.to_px(node.at) + Point::new(sizes.arc + 6.0 + width / 2.0, 0.0);
@@ -160,7 +167,7 @@ const FORMS: [(Detail, f64, f64); 6] = [
 
 /// The forms with words that are worth trying on this stage.
 fn details(board: &Board, clients: usize) -> &'static [(Detail, f64, f64)] {
-    match (board.element.width < NARROW, clients) {
+    match (board.size.width < NARROW, clients) {
         (false, ..=2) if !board.is_low() => &FORMS[..4],
         (false, ..=6) => &FORMS[1..4],
         _ => &FORMS[2..4],
@@ -313,7 +320,7 @@ impl<'board> Space<'board> {
             for (x, y) in directions {
                 let mut middle =
                     centre + Point::new(x * (radius + gap + width / 2.0), y * (radius + gap + height / 2.0));
-                middle.x += nudge(middle.x, width, self.board.element.width);
+                middle.x += nudge(middle.x, width, self.board.size.width);
                 let area = Area::around(middle, width, height);
                 let is_across = |wall: &Vec<Point>| geometry::first_meeting(centre, middle, wall).is_some();
                 if self.is_clear(&area) && !self.walls.iter().any(is_across) {
@@ -338,7 +345,7 @@ impl<'board> Space<'board> {
         lines: Vec<ResultLine>,
     ) -> bool {
         let centre = self.board.to_px(at);
-        let x = centre.x + nudge(centre.x, width, self.board.element.width);
+        let x = centre.x + nudge(centre.x, width, self.board.size.width);
         let shifts = (3..24).flat_map(|step| [8.0, -8.0].map(|stride| stride * f64::from(step)));
         let clear = shifts
             .map(|shift| Area::around(Point::new(x, centre.y + shift), width, height))

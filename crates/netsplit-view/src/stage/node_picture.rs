@@ -1,6 +1,6 @@
 //! The view model of a server or client on the stage.
 
-use netsplit_sim::describe::state_facts::{EntryKind, ServerFacts};
+use netsplit_sim::describe::state_facts::ServerFacts;
 use netsplit_sim::describe::{LogCell, LogPanel, NodeView, Panel, Role, Shape, Tone, Window};
 use netsplit_sim::history::OpRow;
 use netsplit_sim::id::{NodeId, Step};
@@ -10,6 +10,7 @@ use netsplit_words::{say, word};
 
 use super::client_group::ClientGroup;
 use super::layout::Sizes;
+use super::logs::{Entry, colour};
 use super::scene::Scene;
 use crate::format;
 use crate::geometry::Point;
@@ -53,8 +54,11 @@ pub(super) const LEAST_WITH_CAPTION: f64 = 20.0;
 pub struct NodeFacts {
     pub(crate) is_liar: bool,
     pub(crate) brief_badge: Option<String>,
-    /// The entries of its store that are not writes, by index.
-    pub(crate) entries: Vec<(u64, EntryKind)>,
+    /// The entries of its store, if that is a log.
+    pub(crate) entries: Vec<Entry>,
+    pub(crate) epoch: Option<u64>,
+    /// `old leader`, if somebody else has led since.
+    pub(crate) old_role: Option<String>,
 }
 
 impl NodeFacts {
@@ -70,14 +74,26 @@ impl NodeFacts {
     }
 
     /// The role as a word, if it fits into an outline of this radius. Otherwise its letter stands for it.
-    pub fn role_word(&self, node: &NodePicture, radius: f64) -> Option<&'static str> {
-        let fits = radius >= 27.0 && node.role.name.chars().count() as f64 * CAPTION_LETTER <= radius * 1.9;
-        (fits && node.status != Status::Crashed && !self.is_liar).then_some(node.role.name)
+    pub fn role_word<'a>(&'a self, node: &'a NodePicture, radius: f64) -> Option<&'a str> {
+        let word = self.role(node);
+        let fits = radius >= 27.0 && word.chars().count() as f64 * CAPTION_LETTER <= radius * 1.9;
+        (fits && node.status != Status::Crashed && !self.is_liar).then_some(word)
     }
 
-    /// The class for a server that does not follow the protocol.
-    pub fn class(&self) -> Option<&'static str> {
-        self.is_liar.then_some("is-liar")
+    /// Its role as an observer calls it.
+    pub(crate) fn role<'a>(&'a self, node: &'a NodePicture) -> &'a str {
+        self.old_role.as_deref().unwrap_or(node.role.name)
+    }
+
+    /// The classes for a liar, for the colour of its epoch, and for an old leader.
+    pub fn classes(&self) -> [Option<&'static str>; 4] {
+        let colour = self.epoch.and_then(colour);
+        [
+            self.is_liar.then_some("is-liar"),
+            colour.map(|_| "has-epoch"),
+            colour,
+            self.old_role.as_ref().map(|_| "is-old"),
+        ]
     }
 }
 
@@ -203,11 +219,18 @@ pub(super) fn node_with_facts(run: &dyn Run, scene: &Scene, id: NodeId) -> (Node
     let sizes = scene.layout.sizes(scene.size);
     // A single value stands inside the outline, where no wall can run through it.
     let has_room = !id.is_client() && status == Status::Up && sizes.node >= LEAST_WITH_CAPTION;
-    let ServerFacts { only_value, brief_badge, entries, .. } =
-        if id.is_client() { ServerFacts::default() } else { run.server_facts(id, &view) };
-    let (badge, brief_badge, store) = match only_value.filter(|_| has_room) {
+    let facts = if id.is_client() { ServerFacts::default() } else { run.server_facts(id, &view) };
+    let (badge, brief_badge, store) = match facts.only_value.clone().filter(|_| has_room) {
         Some(value) => (value, None, StorePicture::Nothing),
-        None => (view.badge.clone(), brief_badge, store(&view, sizes)),
+        None => (view.badge.clone(), facts.brief_badge.clone(), store(&view, sizes)),
+    };
+    let entries = match (&store, view.panels.first()) {
+        (StorePicture::Log { cells, .. }, Some(Panel::Log(log))) => log.entries
+            [log.entries.len() - cells.len()..]
+            .iter()
+            .map(|cell| Entry::new(cell, &facts))
+            .collect(),
+        _ => Vec::new(),
     };
     let picture = NodePicture {
         id,
@@ -222,7 +245,8 @@ pub(super) fn node_with_facts(run: &dyn Run, scene: &Scene, id: NodeId) -> (Node
         clock,
         store,
     };
-    (picture, NodeFacts { is_liar: run.facts().is_liar(view.role), brief_badge, entries })
+    let is_liar = run.facts().is_liar(view.role);
+    (picture, NodeFacts { is_liar, brief_badge, entries, epoch: facts.epoch, old_role: None })
 }
 
 /// The role of a participant.

@@ -234,7 +234,7 @@ impl<'board> WordsPlace<'board> {
 
 /// Splits a side label into lines: two on a narrow stage, `2 of 5:` and `cannot commit`.
 pub(crate) fn side_lines(side: &SideFacts, board: &Board) -> Vec<String> {
-    if board.element.width < 800.0 { side.lines() } else { vec![side.text()] }
+    if board.size.width < 800.0 { side.lines() } else { vec![side.text()] }
 }
 
 /// The offsets whose Chebyshev distance from the origin is `ring`.

@@ -27,11 +27,12 @@ fn a_liar_is_called_a_liar() {
     let story = of_gallery("pbft/lying-primary");
     let scenario =
         gallery::find("pbft/lying-primary").and_then(|it| it.record().ok()).expect("it opens").scenario;
-    let content = StageContent::new(&*story.run, &scenario, &story.scene, &Board::new(1_000.0, 600.0), None);
+    let content =
+        StageContent::new(&*story.run, &scenario, &story.scene, (&Board::new(1_000.0, 600.0), None), None);
     let nodes = &content.picture.nodes;
     let caption = content.facts(nodes[0].id).caption(&nodes[0], 32.0);
     assert_eq!((nodes[0].role.letter, caption), ('!', Some("liar")));
-    let classes = Vec::from_iter(nodes.iter().map(|node| content.facts(node.id).class()));
+    let classes = Vec::from_iter(nodes.iter().map(|node| content.facts(node.id).classes()[0]));
     assert_eq!(classes, [Some("is-liar"), None, None, None]);
     #[expect(deprecated, reason = "a released item must keep working")]
     let released = nodes[0].caption(32.0);

@@ -10,5 +10,6 @@ mod papers;
 mod stage;
 mod stories;
 mod story;
+mod wall_detours;
 mod wall_forms;
 mod why;

@@ -1,6 +1,8 @@
 //! The markers below the entries of a log, and the legend that explains markers and entries.
 
+use netsplit_sim::describe::state_facts::EntryKind;
 use netsplit_view::panels::log_markers::{LogMarkers, Marker};
+use netsplit_view::stage::logs::Logs;
 use netsplit_words::say;
 use yew::prelude::{Html, classes, html};
 
@@ -23,12 +25,19 @@ pub(super) fn marker(all: &LogMarkers, marker: &Marker) -> Html {
 }
 
 /// Renders the legend for the markers, and for the abbreviated entries that the table shows.
-pub(super) fn legend(abbreviations: &[(String, String)], markers: &LogMarkers) -> Html {
+pub(super) fn legend(logs: &Logs, markers: &LogMarkers) -> Html {
+    let read = logs.entries().find_map(|entry| match &entry.kind {
+        Some(EntryKind::Read { key }) => Some(abbreviation(&entry.cell.label, &say!("read {key}", key))),
+        _ => None,
+    });
+    let no_op = logs.entries().find(|entry| entry.kind == Some(EntryKind::NoOp));
     let kinds = markers.kinds.iter().enumerate();
     html! {
         <ul class="soft log-legend" aria-label={say!("Legend")}>
             { for kinds.map(|(place, kind)| html! { <li>{ shape(place) }{ kind.legend() }</li> }) }
-            { for abbreviations.iter().map(|(label, meaning)| abbreviation(label, meaning)) }
+            { read }
+            { no_op.map(|entry| abbreviation(&entry.cell.label, say!("no-op"))) }
+            if logs.entries().any(|entry| entry.is_doomed) { <li>{ say!("Crossed out: will be lost") }</li> }
         </ul>
     }
 }

@@ -2,6 +2,7 @@
 //! `cargo xtask accept` regenerates it.
 
 use expect_test::expect_file;
+use netsplit_view::stage::logs::room;
 use serde_json::json;
 
 use crate::state::layout::{FullScreen, Layout, Viewport, usual_window};
@@ -18,7 +19,7 @@ const KINDS: [(&str, &str); 2] = [("page", ""), ("embed", "?embed=1")];
 /// Any smaller window gets the box of the smallest.
 const SMALLEST: (u32, u32) = (300, 240);
 /// The layout is the same in all larger windows.
-const LARGEST: (u32, u32) = (1_400, 880);
+const LARGEST: (u32, u32) = (1_520, 880);
 
 fn viewport(width: u32, height: u32, is_coarse: bool) -> Viewport {
     Viewport { is_coarse, full_screen: FullScreen::Allowed, ..Viewport::new(width.into(), height.into()) }
@@ -26,7 +27,9 @@ fn viewport(width: u32, height: u32, is_coarse: bool) -> Viewport {
 
 fn distances(layout: &Layout) -> [f64; 4] {
     let drawing = layout.drawing();
-    let (right, bottom) = (drawing.x + drawing.width, drawing.y + drawing.height);
+    // The lab of the bare page has five servers, and a table of their logs.
+    let (cluster, _) = room::divide_for(5, 1, layout.rows.board(layout.stage.width, layout.stage.height));
+    let (right, bottom) = (drawing.x + cluster.size.width, drawing.y + cluster.size.height);
     [drawing.x, drawing.y, layout.width - right, layout.height - bottom]
 }
 

@@ -2,7 +2,7 @@
 //! `cargo xtask accept` regenerates it.
 
 use expect_test::expect_file;
-use netsplit_view::picture::{Options, Subject, Theme, What, svg};
+use netsplit_view::picture::{Options, Role, Subject, Theme, What, svg};
 use netsplit_view::stage::layout::StageSize;
 
 use crate::state::model::cold_start;
@@ -20,12 +20,17 @@ fn picture(theme: Theme) -> String {
     )
 }
 
-/// Returns the CSS token that has these dark and light values.
-fn token(dark: &str, light: &str) -> &'static str {
+/// Returns the CSS colour that has these dark and light values: a token, or the fill of the first leader.
+fn colour(dark: &str, light: &str) -> String {
+    if [Theme::Dark, Theme::Light].map(|theme| theme.mixed(Role::Lead, 0.48, Role::Stage)) == [dark, light] {
+        return "color-mix(in srgb, var(--lead) 48%, var(--stage))".to_owned();
+    }
     let declared = || TOKENS.lines().filter_map(|line| line.trim().strip_suffix(';')?.split_once(": "));
     let has = |token: &str, value: &str| declared().any(|declaration| declaration == (token, value));
     let found = declared().find(|(token, value)| *value == dark && has(token, light));
-    found.unwrap_or_else(|| panic!("no token is {dark} in the dark theme and {light} in the light one")).0
+    let (token, _) =
+        found.unwrap_or_else(|| panic!("no token is {dark} in the dark theme and {light} in the light one"));
+    format!("var({token})")
 }
 
 /// One image serves all themes: where the dark and light versions differ, it refers to the page's CSS token.
@@ -34,11 +39,7 @@ fn the_still_picture_shows_what_the_bare_page_begins_with() {
     let (dark, light) = (picture(Theme::Dark), picture(Theme::Light));
     let pieces = dark.split('"').zip(light.split('"'));
     let themed: Vec<String> = pieces
-        .map(
-            |(dark, light)| {
-                if dark == light { dark.to_owned() } else { format!("var({})", token(dark, light)) }
-            },
-        )
+        .map(|(dark, light)| if dark == light { dark.to_owned() } else { colour(dark, light) })
         .collect();
     expect_file!["../../../../www/boot/still.svg"].assert_eq(&themed.join("\""));
 }

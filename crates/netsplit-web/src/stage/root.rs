@@ -6,6 +6,7 @@ use std::rc::Rc;
 use netsplit_parts::Missing;
 use netsplit_view::stage::display::missing_part;
 use netsplit_view::stage::flights::Motion;
+use netsplit_view::stage::logs::room;
 use netsplit_words::say;
 use web_sys::{FocusEvent, HtmlCanvasElement, HtmlElement, KeyboardEvent};
 use yew::prelude::{
@@ -43,8 +44,12 @@ pub fn Stage(props: &StageProps) -> Html {
     let size = use_size(&root).filter(|_| has_code);
     let (width, height) = size.unwrap_or((1_044.0, 582.0));
     let is_pane = props.app.read(|model| model.sides().versus().is_some());
-    let board = if is_pane { Board::of_pane(width, height) } else { props.layout.rows.board(width, height) };
-    use_row_heights(&root, board);
+    let whole = if is_pane { Board::of_pane(width, height) } else { props.layout.rows.board(width, height) };
+    let (board, table) = props.app.read(|model| {
+        let session = model.sides().side(props.side);
+        room::divide(session.run(), session.layout(), whole)
+    });
+    use_row_heights(&root, whole, board);
     let hand = use_reducer_eq(Hand::default);
     let motion = if props.still { Motion::Slots } else { Motion::Glide };
     let moving = match hand.preview {
@@ -52,13 +57,19 @@ pub fn Stage(props: &StageProps) -> Html {
         _ => None,
     };
     let (app, side) = (props.app.clone(), props.side);
-    let seen = (props.revision, props.selection, size, moving, motion, props.playing, props.layout);
+    let seen = (props.revision, props.selection, board, moving, motion, props.playing, props.layout);
     let memory = use_mut_ref(Memory::default);
     let shown = use_memo(seen, |(_, _, _, moving, motion, playing, _)| {
         let focusable = (!playing).then_some(*motion);
         app.read(|model| {
-            let shown =
-                StageSnapshot::read(model, side, &board, *moving, focusable, &mut memory.borrow_mut());
+            let shown = StageSnapshot::read(
+                model,
+                side,
+                (&board, table),
+                *moving,
+                focusable,
+                &mut memory.borrow_mut(),
+            );
             StageSnapshot { dim: Dim::of(model, side), ..shown }
         })
     });
@@ -86,10 +97,11 @@ pub fn Stage(props: &StageProps) -> Html {
 
 /// The content security policy forbids a `style` attribute.
 #[hook]
-fn use_row_heights(root: &NodeRef, board: Board) {
-    use_effect_with((root.clone(), board), |(root, board)| {
+fn use_row_heights(root: &NodeRef, whole: Board, cluster: Board) {
+    let table = (whole.size.height - cluster.size.height).round() as u32;
+    use_effect_with((root.clone(), whole, table), |(root, whole, table)| {
         if let Some(stage) = root.cast::<HtmlElement>() {
-            stage.style().set_css_text(&board.row_style());
+            stage.style().set_css_text(&format!("{}; --table-height: {table}px", whole.row_style()));
         }
     });
 }

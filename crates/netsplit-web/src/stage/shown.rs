@@ -14,6 +14,7 @@ use netsplit_view::panels::describe_state;
 use netsplit_view::stage::flights::{Dot, Flights, Motion};
 use netsplit_view::stage::node_picture::TimerArc;
 use netsplit_view::stage::scene::Scene;
+use netsplit_view::stage::words_place::Area;
 use netsplit_view::summary::Summary;
 
 use super::draw::dim::Dim;
@@ -66,7 +67,7 @@ impl StageSnapshot {
     pub fn read(
         model: &Model,
         side: Side,
-        board: &Board,
+        (board, table): (&Board, Option<Area>),
         moving: Option<(NodeId, Point)>,
         motion: Option<Motion>,
         memory: &mut Memory,
@@ -81,7 +82,7 @@ impl StageSnapshot {
             Some(Selection::Node(id)) if !id.is_client() => Some(id),
             _ => None,
         };
-        let mut content = StageContent::new(run, session.scenario(), &scene, board, selected);
+        let mut content = StageContent::new(run, session.scenario(), &scene, (board, table), selected);
         if let (Some(_), Ok(lessons)) = (model.lesson(), LESSONS.get()) {
             (lessons.show_all_data)(&mut content, run, &scene, board);
         }

@@ -220,7 +220,7 @@ fn a_selected_request_that_has_ended_dims_nothing_while_the_run_plays() {
 fn the_wall_is_offered_only_after_the_visitor_has_seen_an_answer() {
     let is_offered = |model: &Model| {
         let board = Board::new(1_306.0, 500.0);
-        StageSnapshot::read(model, Side::First, &board, None, None, &mut Memory::default()).served
+        StageSnapshot::read(model, Side::First, (&board, None), None, None, &mut Memory::default()).served
     };
     let mut model = open("");
     assert!(!is_offered(&model));

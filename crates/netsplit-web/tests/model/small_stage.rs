@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use netsplit_scenarios::lesson::all;
+use netsplit_sim::describe::Panel;
 use netsplit_sim::id::NodeId;
+use netsplit_view::stage::logs::room;
 use netsplit_web::stage::shown::{Memory, StageSnapshot};
 use netsplit_web::state::layout::Viewport;
 use netsplit_web::state::model::{Model, usual_items};
@@ -16,13 +18,18 @@ use crate::layout::{LABS, PLATFORM, open, viewport};
 fn drawn(model: &mut Model, viewport: Viewport) -> BTreeSet<NodeId> {
     model.update(Msg::Viewport(viewport));
     let layout = model.layout();
-    let board = layout.rows.board(layout.stage.width, layout.stage.height);
+    let whole = layout.rows.board(layout.stage.width, layout.stage.height);
+    let (board, table) = room::divide(model.session().run(), model.session().layout(), whole);
     let StageSnapshot { content, scene, .. } =
-        StageSnapshot::read(model, Side::First, &board, None, None, &mut Memory::default());
+        StageSnapshot::read(model, Side::First, (&board, table), None, None, &mut Memory::default());
     // A figure beside the cluster shows the same data at every size.
     let has_figure = !scene.layout.reserved().is_empty();
     let servers = content.picture.nodes.iter().map(|node| node.id);
-    servers.filter(|id| has_figure || content.labels.of(*id).is_some()).collect()
+    let has_entries =
+        |id| matches!(model.session().run().node(id).panels.first(), Some(Panel::Log(log)) if log.last > 0);
+    let is_drawn =
+        |id: NodeId| if table.is_some() { has_entries(id) } else { content.labels.of(id).is_some() };
+    servers.filter(|id| has_figure || is_drawn(*id)).collect()
 }
 
 #[test]

@@ -64,7 +64,8 @@ pub(in crate::raft) fn facts(
         Some(Payload::Noop) => Some(EntryKind::NoOp),
         Some(Payload::Command(command)) => entry_kind(Some(&command.operation)),
     };
-    let mut facts = ServerFacts { round: Some(disk.current_term.0), ..ServerFacts::of_log(id, view, kind) };
+    let term = Some(disk.current_term.0);
+    let mut facts = ServerFacts { round: term, epoch: term, ..ServerFacts::of_log(id, view, kind) };
     let of_followers = positions_of_followers(id, disk.log.members().unwrap_or(initial), server);
     // These are the last marks of the view, which has no place for the log that each belongs to.
     facts.positions.truncate(facts.positions.len().saturating_sub(of_followers.len()));

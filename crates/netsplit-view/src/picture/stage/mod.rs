@@ -13,6 +13,7 @@ use crate::stage::board::Board;
 use crate::stage::flights::{Flights, Motion};
 use crate::stage::layout::{Sizes, StageSize};
 use crate::stage::link_picture::LinkPicture;
+use crate::stage::logs::room;
 use crate::stage::node_picture::{ClientPicture, NodePicture};
 use crate::stage::scene::Scene;
 use crate::stage::wall_lines::WallLines;
@@ -104,11 +105,15 @@ impl DrawContext {
                 store::store_at(&picture.store, facts, label.offset, sizes.cell)
             }),
         ];
+        let [liar, has_epoch, colour, old] = facts.classes();
         let class = [
             Some("node"),
             Some(tone_class(picture.role.tone)),
             node::state(picture.status),
-            facts.class(),
+            liar,
+            has_epoch,
+            colour,
+            old,
             self.content.values.class(picture.id),
             self.content.standby.contains(&picture.id).then_some("is-standby"),
         ];
@@ -144,10 +149,14 @@ fn words_place(ground: &DrawContext) -> WordsPlace<'_> {
 
 fn ground(subject: &Subject<'_>, options: &Options) -> DrawContext {
     let StageSize { width, height } = options.size;
-    let board = if options.words { Board::new(width, height) } else { bare(options.size) };
+    let (board, table) = if options.words {
+        room::divide(subject.run, &subject.layout, Board::new(width, height))
+    } else {
+        (bare(options.size), None)
+    };
     let scene = subject.scene(board.size);
     let sizes = scene.layout.sizes(board.size);
-    let mut content = StageContent::new(subject.run, &subject.record.scenario, &scene, &board, None);
+    let mut content = StageContent::new(subject.run, &subject.record.scenario, &scene, (&board, table), None);
     if !options.words {
         content.remove_labels();
     }

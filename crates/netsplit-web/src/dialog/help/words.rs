@@ -78,10 +78,10 @@ pub(super) const OF_THE_PAGE: [(&str, &str); 10] = [
         ),
     ),
     (
-        word!("Boxes below a server"),
+        word!("The table of logs"),
         word!(
-            "The last entries of its log. A₁ is the value A, written in term 1; ?x is a read of x; a dot is the \
-             empty entry that a new leader appends first. +3 stands for three earlier entries."
+            "A row for each server, and a column for each index. A₁ is the value A, written in term 1, and each term has \
+             a colour. A dot is the empty entry that a new leader appends first."
         ),
     ),
     (

@@ -78,7 +78,7 @@ pub fn Node(props: &NodeProps) -> Html {
         "node",
         tone::class(picture.role.tone),
         drawing::state(picture.status),
-        facts.class(),
+        facts.classes().into_iter().flatten().collect::<Vec<_>>(),
         props.value,
         props.selected.then_some("is-selected"),
         props.dim.then_some("is-dim"),

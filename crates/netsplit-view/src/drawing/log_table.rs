@@ -1,0 +1,125 @@
+//! Draws the logs of all servers as one table.
+
+use netsplit_sim::id::NodeId;
+use netsplit_sim::run::Status;
+use netsplit_words::say;
+
+use super::store::log_cell;
+use super::{Content, Element};
+use crate::geometry::Point;
+use crate::stage::board::PADDING;
+use crate::stage::logs::room::LINE;
+use crate::stage::logs::{Authority, Logs, Row, colour};
+use crate::stage::words_place::Area;
+use crate::svg::element::element;
+use crate::svg::path_data::{self as svg, text_width};
+use crate::tokens;
+
+/// The space at both sides, and the width of a server's sign and name.
+const MARGIN: f64 = 8.0;
+const NAME: f64 = 38.0;
+/// The least width of a column, and the greatest height of a row.
+const COLUMN: f64 = 30.0;
+const TALLEST_ROW: f64 = 32.0;
+
+/// The number of columns that fit.
+pub(crate) fn columns(area: &Area) -> usize {
+    ((area.width - 2.0 * MARGIN - NAME) / COLUMN).clamp(1.0, 12.0) as usize
+}
+
+/// The table in its area. `cut_off` are the servers on a side of a wall that cannot make progress.
+pub(crate) fn table(logs: &Logs, area: &Area, cut_off: &[NodeId]) -> Content {
+    let count = logs.rows.len().max(1) as f64;
+    let step = ((area.width - 2.0 * MARGIN - NAME) / logs.columns.len().max(1) as f64).min(36.0);
+    let pitch = ((area.height - 2.0 * LINE - 2.0) / count).min(TALLEST_ROW);
+    let (width, height) = (NAME + step * logs.columns.len() as f64, pitch * count);
+    let corner = Point::new((area.width - width) / 2.0, (area.height - height) / 2.0);
+    let x = |column: usize| NAME + step * column as f64;
+    let index = |(column, index): (usize, &Option<u64>)| {
+        // Long numbers would touch each other.
+        let shown = index.filter(|index| *index < 1_000 || column % 2 == 0);
+        let words = if index.is_none() {
+            "…".to_owned()
+        } else {
+            shown.map(|it| it.to_string()).unwrap_or_default()
+        };
+        element!("text", "class" = "log-index", "x" = x(column) + step / 2.0, "y" = "-4").words(words).into()
+    };
+    let line = |(place, of): (usize, &Row)| {
+        let class = [
+            Some("log-row"),
+            cut_off.contains(&of.node).then_some("is-cut-off"),
+            (of.status == Status::Crashed).then_some("is-down"),
+        ];
+        let cells = of.entries.iter().enumerate().filter_map(|(column, entry)| {
+            Some(log_cell(entry.as_ref()?, Point::new(x(column), 1.0), step, pitch - 2.0).into())
+        });
+        let band =
+            element!("rect", "class" = "log-band", "x" = "-4", "width" = width + 6.0, "height" = pitch);
+        element!("g", "class" = class, "transform" = svg::translate(Point::new(0.0, pitch * place as f64)))
+            .with(vec![
+                band.into(),
+                sign(of, pitch).into(),
+                name(of, pitch).into(),
+                Content::List(cells.collect()),
+            ])
+            .into()
+    };
+    let conflict = logs.conflict.map(|column| {
+        let ends = [Point::new(x(column), -3.0), Point::new(x(column), height + 2.0)];
+        element!("path", "class" = "log-conflict", "d" = svg::path(&ends, false))
+    });
+    let content = vec![
+        Content::List(logs.columns.iter().enumerate().map(index).collect()),
+        Content::List(logs.rows.iter().enumerate().map(line).collect()),
+        conflict.into(),
+        note(logs, Point::new(width / 2.0, height + LINE - 3.0), area.width).into(),
+    ];
+    // The ground hides a wall, which runs to the edges of the stage.
+    let above = if area.corner.x > 0.0 { PADDING } else { 0.0 };
+    let ground = element!(
+        "rect",
+        "class" = "log-ground",
+        "y" = -above,
+        "width" = area.width,
+        "height" = area.height + above
+    );
+    // Each server's own label tells a screen reader about its log.
+    element!("g", "class" = "log-table", "transform" = svg::translate(area.corner), "aria-hidden" = "true")
+        .with(vec![ground.into(), element!("g", "transform" = svg::translate(corner)).with(content).into()])
+        .into()
+}
+
+fn name(row: &Row, pitch: f64) -> Box<Element> {
+    let leads = (row.authority == Authority::Leader).then_some("is-leader");
+    element!("text", "class" = [Some("log-server"), leads], "x" = "15", "y" = pitch / 2.0 + 4.5)
+        .words(row.node.to_string())
+}
+
+/// A leader's outline in small.
+fn sign(row: &Row, pitch: f64) -> Option<Box<Element>> {
+    let old = match row.authority {
+        Authority::None => return None,
+        Authority::Leader => None,
+        Authority::OldLeader => Some("is-old"),
+    };
+    Some(element!(
+        "path",
+        "class" = [Some("log-sign"), row.epoch.and_then(colour), old],
+        "d" = "M0-6.5 5.6-3.2V3.2L0 6.5-5.6 3.2V-3.2Z",
+        "transform" = svg::translate(Point::new(5.0, pitch / 2.0)),
+    ))
+}
+
+/// Explains the most unusual thing in the table.
+fn note(logs: &Logs, at: Point, room: f64) -> Option<Box<Element>> {
+    let (words, class) = if logs.entries().any(|entry| entry.is_doomed) {
+        (say!("Crossed out: will be lost"), Some("is-bad"))
+    } else if logs.conflict.is_some() {
+        (say!("The logs differ after the line"), Some("is-bad"))
+    } else {
+        (say!("Dashed: not known to be final"), None)
+    };
+    (text_width(words, tokens::NOTE) <= room)
+        .then(|| element!("text", "class" = [Some("log-note"), class], "x" = at.x, "y" = at.y).words(words))
+}
