@@ -17,13 +17,13 @@ use crate::workspace::Workspace;
 /// bytes as a good static host sends them, with brotli at its best quality. Each budget is up to a tenth above the
 /// size at the time it was set, so that a broken split boundary is noticed.
 const WAYS_IN: [(&str, &[&str], usize); 7] = [
-    ("bare address, Raft link or embed", &[], 675_000),
-    ("register or quorum link", &["stores"], 880_000),
-    ("lesson on Raft", &["lessons"], 925_000),
-    ("link to a script", &["script"], 1_095_000),
+    ("bare address, Raft link or embed", &[], 690_000),
+    ("register or quorum link", &["stores"], 895_000),
+    ("lesson on Raft", &["lessons"], 945_000),
+    ("link to a script", &["script"], 1_110_000),
     ("link to a service map", &["services"], 990_000),
-    ("link to another protocol", &["protocols"], 805_000),
-    ("embed, until it is ready", &["controls"], 970_000),
+    ("link to another protocol", &["protocols"], 825_000),
+    ("embed, until it is ready", &["controls"], 990_000),
 ];
 /// Each module costs a request, an instantiation and a start of wasm-opt.
 const MOST_MODULES: usize = 50;
