@@ -82,6 +82,9 @@ fn the_line_stands_where_the_logs_first_differ_however_long_they_grow() {
                 let logs = Logs::latest(run, width);
                 let shown = logs.conflict.and_then(|column| logs.columns[column]);
                 assert_eq!((shown, logs.columns.len()), (expected, width), "{servers} servers, seed {seed}");
+                if let Some(index) = expected.filter(|index| *index > 1) {
+                    assert!(logs.columns.contains(&Some(index - 1)), "the last agreed entry is not shown");
+                }
                 gaps += usize::from(expected.is_some() && logs.columns.contains(&None));
             }
         });
