@@ -57,6 +57,13 @@ pub fn documents() -> BTreeMap<String, PathBuf> {
         .iter()
         .flat_map(|item| [item.topic, item.title, item.summary(), card(item.path).unwrap_or(item.title)]);
     let mut found: BTreeMap<_, _> = items.map(|text| (text.to_owned(), PathBuf::from("gallery"))).collect();
+    // Links and lessons still open the earlier revisions.
+    let records =
+        gallery().iter().flat_map(|item| (1..=item.revision).filter_map(|revision| item.record_at(revision)));
+    for scenario in records.map(|record| record.expect("a gallery scenario is valid").scenario) {
+        let moments = scenario.extension().moments.into_iter().map(|moment| moment.says);
+        found.extend(moments.chain([scenario.summary]).map(|text| (text, PathBuf::from("gallery"))));
+    }
     for about in protocols() {
         let texts = about.texts().into_iter().filter(|text| text.chars().any(char::is_alphabetic));
         found.extend(texts.map(|text| (text.to_owned(), PathBuf::from(about.name))));

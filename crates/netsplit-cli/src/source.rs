@@ -8,6 +8,7 @@ use anyhow::{Context, Result, anyhow, bail};
 use netsplit_formats::content::Content;
 use netsplit_formats::history::bad::BYTES;
 use netsplit_formats::{service_map, trace};
+use netsplit_scenarios::document::error::LinkError;
 use netsplit_scenarios::document::limits;
 use netsplit_scenarios::edit::code;
 use netsplit_scenarios::input::links_in_text::first_link;
@@ -54,9 +55,23 @@ fn open_read(
     Ok(opened)
 }
 
+fn load(fragment: &Fragment) -> Result<Opened, LinkError> {
+    link::load(fragment).map(|opened| at_time_of(fragment, opened))
+}
+
+fn load_text(fragment: &Fragment, text: &str) -> Result<Opened, LinkError> {
+    link::load_text(fragment, text).map(|opened| at_time_of(fragment, opened))
+}
+
+/// Only a link's own `t` is a position. A scenario's `opens` is where the page starts to play, not where a run ends.
+fn at_time_of(fragment: &Fragment, mut opened: Opened) -> Opened {
+    opened.position.micros = fragment.t;
+    opened
+}
+
 /// Opens a protocol script, to be run on five servers.
 fn protocol(text: &str) -> Result<Opened> {
-    link::load_text(&Fragment::default(), &code::document(text, 5)).map_err(|error| {
+    load_text(&Fragment::default(), &code::document(text, 5)).map_err(|error| {
         // The user wrote a script, not the document around it.
         anyhow!(diagnostics::with_source(error.to_string().trim_start_matches("params: "), text))
     })
@@ -114,13 +129,13 @@ fn document(text: &str, err: &mut dyn Write) -> Result<Opened> {
             let (record, remarks) = service_map::read(text)
                 .map_err(|problem| anyhow!(diagnostics::visible(&problem.to_string())))?;
             diagnostics::remarks(&remarks, err)?;
-            return Ok(link::load_text(&Fragment::default(), &record.to_json())?);
+            return Ok(load_text(&Fragment::default(), &record.to_json())?);
         }
         content @ Content::ForeignArchitecture => bail!("{}", content.why_not().unwrap_or_default()),
         Content::Trace => {
             let recorded = trace::read(text.as_bytes())?;
             let at_its_end = Fragment { step: Some(recorded.steps.0), ..Fragment::default() };
-            return Ok(link::load_text(&at_its_end, &recorded.record.to_json())?);
+            return Ok(load_text(&at_its_end, &recorded.record.to_json())?);
         }
         _ => {
             if let Some(link) = first_link(text) {
@@ -128,16 +143,16 @@ fn document(text: &str, err: &mut dyn Write) -> Result<Opened> {
             }
         }
     }
-    Ok(link::load_text(&Fragment::default(), text)?)
+    Ok(load_text(&Fragment::default(), text)?)
 }
 
 /// Opens a link or a gallery name.
 fn elsewhere(what: &str, err: &mut dyn Write) -> Result<Opened> {
     let Some(fragment) = fragment_of(what) else {
-        return link::load(&named(what)?).with_context(|| format!("there is no file {what}"));
+        return load(&named(what)?).with_context(|| format!("there is no file {what}"));
     };
     let fragment = parse_fragment(&fragment)?;
-    let opened = link::load(&fragment)?;
+    let opened = load(&fragment)?;
     fragment.remarks().iter().try_for_each(|remark| writeln!(err, "netsplit: {remark}"))?;
     Ok(opened)
 }

@@ -34,11 +34,12 @@ impl Target {
             if until > opened.record.scenario.until {
                 opened.record.scenario.until = until;
                 // The expectations applied to the shorter run.
-                opened.record.expect.clear();
+                opened.record.forget_claims();
             }
             return Self::Time(until);
         }
-        if own_seed && points_somewhere(opened) { Self::Link(opened.position.clone()) } else { Self::End }
+        let points_somewhere = opened.position.micros.is_some() || opened.position.step.is_some();
+        if own_seed && points_somewhere { Self::Link(opened.position.clone()) } else { Self::End }
     }
 
     /// Opens the run and advances it to the target.
@@ -72,14 +73,6 @@ impl Target {
             Self::Link(position) => go_to(run, position, progress),
         }
     }
-}
-
-/// Whether a link specifies a position. The time at which the page opens a scenario does not count, because
-/// that is only where the scenario starts to get interesting.
-fn points_somewhere(opened: &Opened) -> bool {
-    let opens = opened.record.scenario.opens;
-    let micros = opened.position.micros.filter(|micros| opens == SimTime::ZERO || *micros != opens.0 / 1_000);
-    micros.is_some() || opened.position.step.is_some()
 }
 
 /// Seeks as the page does: a time includes its entire microsecond, and a step takes precedence over a time.

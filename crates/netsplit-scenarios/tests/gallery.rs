@@ -5,11 +5,15 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use netsplit_scenarios::document::expectation::Expectation;
-use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::document::run_record::{Entry, RunRecord};
 use netsplit_scenarios::expect::check;
-use netsplit_scenarios::gallery::{GalleryItem, find, gallery};
+use netsplit_scenarios::gallery::labs::is_superseded;
+use netsplit_scenarios::gallery::{FIRST, GalleryItem, find, gallery};
+use netsplit_scenarios::open::open;
 use netsplit_sim::describe::ParamValue;
+use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::Intervention;
+use netsplit_sim::time::SimTime;
 
 /// The scenarios that the page must offer.
 const PROMISED: [&str; 21] = [
@@ -93,6 +97,7 @@ fn stories_are_told_in_at_most_three_short_sentences() {
         let summary = item.summary().rsplit_once(" https://").map_or(item.summary(), |(text, _)| text);
         let sentences = summary.matches(". ").count() + usize::from(summary.ends_with('.'));
         assert!((1..=3).contains(&sentences), "{}: {sentences} sentences", item.path);
+        assert!(!summary.starts_with("The same") || is_superseded(item.path), "{}: as what?", item.path);
         assert!(summary.chars().count() <= 260, "{}: the summary is long", item.path);
         assert!(
             item.title.chars().count() <= 56 && !item.title.ends_with('.'),
@@ -127,14 +132,16 @@ fn the_point_of_a_story_shows_within_five_seconds_of_its_opening() {
     for item in gallery() {
         let scenario = item.record().expect(item.path).scenario;
         let Some(point) = scenario.point else {
-            // The point of a lab comes with the visitor's wall.
+            // The point of a lab or a playground comes with the visitor's wall.
             assert!(
-                item.path.starts_with("raft/") || scenario.extension().lab.is_some(),
+                item.path == FIRST || scenario.extension().lab.is_some(),
                 "{} does not say when its point shows",
                 item.path
             );
             continue;
         };
+        // The page's tests measure the waits between the moments.
+        let point = scenario.extension().moments.first().map_or(point, |first| first.at);
         let shown = point.since(scenario.opens).0 * 1_000_000 / u64::from(scenario.speed.0);
         assert!(shown <= SOON, "{}: {shown} ns", item.path);
     }
@@ -159,6 +166,73 @@ fn the_point_of_a_story_is_something_it_expects_then() {
 }
 
 #[test]
+fn every_moment_has_an_expectation_and_time_to_be_read() {
+    let mut count = 0;
+    for item in gallery() {
+        let record = item.record().expect(item.path);
+        let moments = record.scenario.extension().moments;
+        for moment in &moments {
+            let is_then = |expected: &Expectation| match expected {
+                Expectation::Field { at, .. } | Expectation::Mark { by: at, .. } => *at == Some(moment.at),
+                _ => false,
+            };
+            assert!(record.expect.iter().any(is_then), "{}: {}", item.path, moment.says);
+            assert!(moment.says.chars().count() <= 115, "{}: {}", item.path, moment.says);
+            count += 1;
+        }
+        for two in moments.windows(2) {
+            let shown = two[1].at.since(two[0].at).0 * 1_000_000 / u64::from(record.scenario.speed.0);
+            assert!(shown >= 3_000_000_000, "{}: {}", item.path, two[0].says);
+        }
+    }
+    assert!(count > 90, "{count}");
+}
+
+#[test]
+fn a_revision_that_adds_moments_has_the_same_run() {
+    for item in gallery().iter().filter(|item| item.path.starts_with("raft/") && item.revision > 1) {
+        let digests = [item.revision - 1, item.revision].map(|revision| {
+            let record = item.record_at(revision).expect(item.path).expect(item.path);
+            assert!(revision == item.revision || record.scenario.extension().moments.is_empty());
+            let mut run = open(&record).expect(item.path);
+            run.seek(run.until()).expect(item.path);
+            run.digest()
+        });
+        assert_eq!(digests[0], digests[1], "{}", item.path);
+    }
+}
+
+#[test]
+fn a_changed_run_has_no_moments() {
+    let changes: [fn(&mut RunRecord); 4] = [
+        |record| record.set_seed(99),
+        |record| record.set_until(SimTime::from_millis(1_100)),
+        |record| _ = record.insert(Entry::new(SimTime::ZERO, Intervention::Pause(NodeId::server(0)))),
+        |record| record.follow(&[], None),
+    ];
+    assert!(story("leader-crash").to_json().contains("moments"));
+    for change in changes {
+        let mut record = story("leader-crash");
+        change(&mut record);
+        assert!(!record.to_json().contains("moments"));
+    }
+}
+
+#[test]
+fn a_bad_moment_is_refused_with_its_place() {
+    for (moments, place) in [
+        (r#"[{"at": "2s", "says": "b"}, {"at": "1s", "says": "a"}]"#, "moments[1].at"),
+        (r#"[{"at": "4s", "says": "late"}]"#, "moments[0].at"),
+        (r#"[{"at": "1s", "says": " "}]"#, "moments[0].says"),
+        (r#"[{"at": "1s", "text": "a"}]"#, "moments[0]"),
+    ] {
+        let text = format!(r#"{{"protocol": "raft", "until": "3s", "moments": {moments}}}"#);
+        let error = RunRecord::from_json(&text).expect_err(moments).to_string();
+        assert!(error.contains(place), "{error}");
+    }
+}
+
+#[test]
 fn every_wall_has_a_sketch_to_be_drawn_by() {
     for item in gallery() {
         for entry in item.record().expect(item.path).script {
@@ -176,11 +250,12 @@ fn a_story_and_its_cure_differ_in_parameters_only() {
         ("stale-local-read", "read-index-not-stale"),
     ];
     for (ill, cured) in pairs {
-        let (ill, mut cured) = (story(ill), story(cured));
+        let (ill, mut cured) = (story(ill).without_claims(), story(cured).without_claims());
         assert_ne!(ill.scenario.params, cured.scenario.params);
         cured.scenario.params = ill.scenario.params.clone();
         cured.scenario.title = ill.scenario.title.clone();
         cured.scenario.summary = ill.scenario.summary.clone();
+        cured.scenario.point = ill.scenario.point;
         assert_eq!((ill.scenario, ill.script), (cured.scenario, cured.script));
     }
 }

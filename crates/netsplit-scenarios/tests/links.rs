@@ -85,7 +85,7 @@ fn the_second_of_a_pair_is_shared_by_name_only_with_its_own_seed() {
     let first = gallery::find("raft/playground").expect("the page's first").record().expect("it opens");
     let mut second = gallery::find("raft/leader-crash").expect("it is there").record().expect("it opens");
     let pair = |second: &RunRecord| share_pair(&first, second, &Position::default(), &[]).to_string();
-    assert_eq!(pair(&second), "#scenario=raft/playground@1&vs=raft/leader-crash@1");
+    assert_eq!(pair(&second), "#scenario=raft/playground@1&vs=raft/leader-crash@2");
     second.set_seed(4_242);
     assert!(pair(&second).starts_with("#scenario=raft/playground@1&vs=z1."), "{}", pair(&second));
     let seed = opened(&format!("{}&seed=9", pair(&second))).expect("it opens");

@@ -58,6 +58,7 @@ pub trait Run {
             reconnect_after: None,
             pacing: None,
             lab: None,
+            moments: Vec::new(),
             map: None,
         };
         &NONE

@@ -7,7 +7,7 @@ use super::look::violations_in_any_theme;
 use crate::harness::{Page, Spot, Story, tell};
 
 /// A moment with an active wall, two leaders, and messages in flight.
-const MOMENT: &str = "#scenario=raft/minority-leader&step=300";
+const MOMENT: &str = "#scenario=raft/minority-leader@1&step=300";
 
 /// A view: its name, the URL suffix after the theme, and the elements to click in order.
 struct View {
@@ -26,7 +26,7 @@ const PANELS: [View; 10] = [
     view("space-time", MOMENT, &["named('[role=tab]', /^Space-time$/)"]),
     view("history", "#scenario=register/ap-lab&step=300", &["named('[role=tab]', /^History/)"]),
     view("metrics", "#scenario=register/ap-lab&step=300", &["named('[role=tab]', /^Metrics$/)"]),
-    view("answers", "#scenario=raft/leader-far-away&t=9000000&ask=writes", &[]),
+    view("answers", "#scenario=raft/leader-far-away@1&t=9000000&ask=writes", &[]),
     view("events", MOMENT, &["named('[role=tab]', /^Events$/)"]),
     view("why", MOMENT, &["named('[role=tab]', /^Why/)"]),
     view("settings", MOMENT, &["named('[role=tab]', /^Settings$/)"]),

@@ -8,7 +8,7 @@ use crate::harness::{Page, tell};
 
 pub const SIZES: [(u32, u32); 3] = [(1366, 650), (1024, 768), (390, 664)];
 /// A moment with an active wall, two leaders, and messages in flight.
-const MOMENT: &str = "#scenario=raft/minority-leader&step=300";
+const MOMENT: &str = "#scenario=raft/minority-leader@1&step=300";
 
 /// The sizes at which a theme is looked at. A theme changes only colours, so the two share the sizes between them.
 pub fn sizes(theme: &str) -> impl Iterator<Item = (u32, u32)> {

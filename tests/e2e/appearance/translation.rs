@@ -3,7 +3,7 @@
 use crate::harness::{Page, tell};
 
 const TRANSLATOR: &str = include_str!("translator.js");
-const START: &str = "#scenario=raft/minority-leader&step=200";
+const START: &str = "#scenario=raft/minority-leader@1&step=200";
 const TEXT: &str = "document.querySelector('.app').textContent";
 
 #[tokio::test]

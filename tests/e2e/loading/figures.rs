@@ -11,8 +11,8 @@ use crate::harness::{Page, Site, Story, hurry, tell_within};
 
 const WAYS_IN: [(&str, &str); 9] = [
     ("bare address", ""),
-    ("Raft link", "#scenario=raft/minority-leader"),
-    ("Raft embed", "?embed=1#scenario=raft/minority-leader"),
+    ("Raft link", "#scenario=raft/minority-leader@1"),
+    ("Raft embed", "?embed=1#scenario=raft/minority-leader@1"),
     ("register link", "#scenario=register/lab-cp"),
     ("quorum link", "#scenario=quorum-replication/lab-nrw"),
     ("lesson", "#lesson=first-cut"),

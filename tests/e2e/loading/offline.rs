@@ -47,7 +47,7 @@ async fn a_page_that_was_open_once_opens_without_its_site_and_replays_links_alik
     tell("offline", async |story| {
         let mut site = Site::with_page("offline", "/a/folder/");
         let page = story.cold().await;
-        open(&page, &site, "#scenario=raft/minority-leader&step=0").await;
+        open(&page, &site, "#scenario=raft/minority-leader@1&step=0").await;
         let online = forty_on(&page).await;
         let kept = kept(&page).await;
         for ending in
@@ -56,7 +56,7 @@ async fn a_page_that_was_open_once_opens_without_its_site_and_replays_links_alik
             assert!(kept.iter().any(|path| path.ends_with(ending)), "{ending} is among {kept:?}");
         }
         site.stop();
-        open_again(&page, &site, "#scenario=raft/minority-leader&step=40").await;
+        open_again(&page, &site, "#scenario=raft/minority-leader@1&step=40").await;
         assert_eq!(page.until_step(40).await, online, "the link of a moment, without a network");
         open_again(&page, &site, "index.html?theme=light#scenario=raft/playground").await;
         page.leader().await;
@@ -121,7 +121,7 @@ async fn a_site_that_is_updated_halfway_is_not_kept() {
         assert_eq!(page.script_later(refused).await, json!("redundant"));
         assert_eq!(page.look(&format!("Boolean({NOTICE})")).await, json!(false));
         site.stop();
-        open_again(&page, &site, "#scenario=raft/minority-leader&step=0").await;
+        open_again(&page, &site, "#scenario=raft/minority-leader@1&step=0").await;
         forty_on(&page).await;
     })
     .await;
@@ -139,7 +139,7 @@ async fn embeds_are_not_kept_and_a_browser_that_refuses_is_not_missed() {
         let refuses = "Object.defineProperty(Navigator.prototype, 'serviceWorker', {
             get() { throw new DOMException('refused', 'SecurityError'); } });";
         page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": refuses })).await;
-        page.go("#scenario=raft/minority-leader&step=0").await;
+        page.go("#scenario=raft/minority-leader@1&step=0").await;
         forty_on(&page).await;
     })
     .await;
@@ -191,9 +191,9 @@ async fn elsewhere(page: &Page) -> Value {
 /// Returns a page that the worker already controls.
 async fn visited_twice(story: &Story, site: &Site) -> Page {
     let page = story.cold().await;
-    open(&page, site, "#scenario=raft/minority-leader&step=0").await;
+    open(&page, site, "#scenario=raft/minority-leader@1&step=0").await;
     kept(&page).await;
-    open_again(&page, site, "#scenario=raft/minority-leader&step=0").await;
+    open_again(&page, site, "#scenario=raft/minority-leader@1&step=0").await;
     page.until("the worker answers", "navigator.serviceWorker.controller").await;
     page
 }

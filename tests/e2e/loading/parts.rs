@@ -59,7 +59,7 @@ async fn each_way_in_waits_for_its_own_parts_and_the_rest_comes_by_itself() {
         let packed = link::fragment(&json!({ "protocol": "gossip" }));
         for (way, parts) in [
             ("", json!([])),
-            ("?embed=1#scenario=raft/minority-leader", json!([])),
+            ("?embed=1#scenario=raft/minority-leader@1", json!([])),
             ("#scenario=register/cp-lab&vs=quorum-replication/lab", json!(["stores"])),
             ("#scenario=register/cp-lab&vs=script/new-protocol", json!(["stores", "script"])),
             (&packed, json!(["protocols"])),
@@ -157,7 +157,7 @@ async fn what_was_opened_last_stays_though_something_older_arrives_after_it() {
         page.pause().await;
         sleep(Duration::from_secs(1)).await;
         assert_eq!(page.look("location.hash").await, "#scenario=script/new-protocol", "the address stays");
-        page.script("location.hash = '#scenario=raft/minority-leader';").await;
+        page.script("location.hash = '#scenario=raft/minority-leader@1';").await;
         page.until("the second is there", "/minority leader/.test(document.title)").await;
         page.script("letThrough();").await;
         page.until("the first could be there", COMPLETE).await;

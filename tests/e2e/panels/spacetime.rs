@@ -5,7 +5,7 @@ use crate::appearance::look::violations;
 use crate::harness::{Page, Spot, tell};
 
 /// A moment some time after a wall was added: it has dropped messages, and there are two leaders.
-const MOMENT: &str = "#scenario=raft/minority-leader&step=250";
+const MOMENT: &str = "#scenario=raft/minority-leader@1&step=250";
 const PLOT: &str = "document.querySelector('.spacetime-plot')";
 
 #[tokio::test]

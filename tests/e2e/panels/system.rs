@@ -53,7 +53,7 @@ async fn three_clicks_answer_what_a_cut_off_region_does_to_writes_and_link_and_t
 #[tokio::test]
 async fn a_hundred_seeds_give_the_same_answer_as_in_the_terminal() {
     tell("answer-over-seeds", async |story| {
-        let link = "#scenario=raft/leader-far-away&t=7000000&ask=writes.during";
+        let link = "#scenario=raft/leader-far-away@1&t=7000000&ask=writes.during";
         let page = story.open(link).await;
         page.until("it has arrived", "moment().time_ns >= 7e9").await;
         page.click("button(/^Over 100 seeds$/)").await;

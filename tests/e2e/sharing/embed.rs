@@ -25,7 +25,7 @@ const ask = (frame, message) => new Promise((resolve) => {
 // A driver may see nothing of a page but the properties of its window.
 Object.assign(window, { said, labFrames, heard, post, ask });";
 
-const RUN: &str = "#scenario=raft/minority-leader";
+const RUN: &str = "#scenario=raft/minority-leader@1";
 /// `hasFocus` alone is also true while a frame of the document has the focus.
 const HOST_HAS_FOCUS: &str = "document.hasFocus() && document.activeElement !== labFrames()[0]";
 

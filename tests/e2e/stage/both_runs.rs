@@ -50,7 +50,7 @@ async fn one_wall_drawn_by_pointer_parts_cp_and_ap_and_a_link_carries_both_with_
 async fn raft_and_multi_paxos_serve_the_same_clients_under_one_drawn_wall() {
     tell("raft-beside-paxos", async |story| {
         let page = story.fresh().await;
-        page.go("?speed=0.2#scenario=raft/minority-leader&step=0").await;
+        page.go("?speed=0.2#scenario=raft/minority-leader@1&step=0").await;
         page.choose_in_menu("/^Compare$/").await;
         page.script(
             "const list = document.querySelector('[aria-label=\"Choose a protocol…\"]');

@@ -9,7 +9,7 @@ use crate::appearance::look::out_of_sight;
 use crate::harness::{Host, Page, dist, tell};
 
 /// The URL suffix that these labs open with.
-const RUN: &str = "embed=1#scenario=raft/minority-leader&step=60";
+const RUN: &str = "embed=1#scenario=raft/minority-leader@1&step=60";
 
 /// Serves the page on its own site.
 fn netsplit() -> String {
@@ -55,7 +55,7 @@ fn one_file() -> String {
 #[tokio::test]
 async fn a_lab_needs_no_storage_in_a_frame_of_another_site() {
     tell("frame-without-storage", async |story| {
-        let lab = "<netsplit-lab scenario=raft/minority-leader step=60></netsplit-lab>";
+        let lab = "<netsplit-lab scenario=raft/minority-leader@1 step=60></netsplit-lab>";
         let script = format!("<script src={}embed.js></script>", netsplit());
         let host = Host::new().with_page("/", host_page(&script, lab)).open("localhost");
         // Chromium 156 gives a cross-site frame its own storage unless all storage is blocked.
@@ -129,7 +129,7 @@ async fn in_a_sandbox_forms_work_and_a_blocked_download_can_be_copied() {
     tell("forms-in-a-sandbox", async |story| {
         // The console reports the download.
         story.fails_on_purpose();
-        let frame = "<iframe sandbox=allow-scripts width=1100 height=600 src='netsplit.html#scenario=raft/minority-leader&step=5'></iframe>";
+        let frame = "<iframe sandbox=allow-scripts width=1100 height=600 src='netsplit.html#scenario=raft/minority-leader@1&step=5'></iframe>";
         let host = Host::new().with_folder(&dist()).with_page("/", host_page("", frame)).open("localhost");
         let page = story.cold().await;
         page.visit(&host).await;
@@ -165,7 +165,7 @@ async fn a_frame_without_scripts_says_what_works_instead() {
 #[tokio::test]
 async fn a_lab_asks_a_strict_host_for_nothing_but_its_script_and_its_frame() {
     tell("frame-of-a-strict-host", async |story| {
-        let lab = "<netsplit-lab scenario=raft/minority-leader step=60><p>The poster.</p></netsplit-lab>";
+        let lab = "<netsplit-lab scenario=raft/minority-leader@1 step=60><p>The poster.</p></netsplit-lab>";
         let netsplit = netsplit();
         let script = format!("<script src={netsplit}embed.js></script>");
         let policy = format!(
@@ -238,7 +238,7 @@ async fn a_host_that_forbids_frames_keeps_its_poster_and_a_way_out() {
     tell("frame-forbidden", async |story| {
         // The browser logs an error to the console when it enforces the host's policy.
         story.fails_on_purpose();
-        let lab = "<netsplit-lab scenario=raft/minority-leader><p id=poster>The poster.</p></netsplit-lab>";
+        let lab = "<netsplit-lab scenario=raft/minority-leader@1><p id=poster>The poster.</p></netsplit-lab>";
         let netsplit = netsplit();
         let script = format!("<script src={netsplit}embed.js></script>");
         let host = Host::new()
@@ -249,7 +249,7 @@ async fn a_host_that_forbids_frames_keeps_its_poster_and_a_way_out() {
         page.visit(&host).await;
         let link = "document.querySelector('netsplit-lab').shadowRoot.querySelector('a')?.href";
         let found = page.until("there is a way out", link).await;
-        assert_eq!(found, json!(format!("{netsplit}?#scenario=raft/minority-leader")));
+        assert_eq!(found, json!(format!("{netsplit}?#scenario=raft/minority-leader@1")));
         assert_eq!(
             page.look("getComputedStyle(document.getElementById('poster')).visibility").await,
             json!("visible")

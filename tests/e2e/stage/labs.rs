@@ -11,8 +11,8 @@ const LABS: &str = "all('netsplit-lab').map((lab) => [lab.id, Boolean(lab.frame)
 
 /// The ID of each lab, and its run.
 const COURSE: [(&str, &str); 3] = [
-    ("leader", "scenario=raft/minority-leader t=2600000"),
-    ("vote", "scenario=raft/split-vote t=300000"),
+    ("leader", "scenario=raft/minority-leader@1 t=2600000"),
+    ("vote", "scenario=raft/split-vote@1 t=300000"),
     ("ap", "scenario=register/lab-ap t=400000"),
 ];
 
@@ -121,7 +121,7 @@ async fn a_lab_goes_where_the_host_sends_it_and_says_what_was_wrong() {
         let back = answer(&page, "lab('vote').step(-1)").await;
         assert_eq!(back["state"]["digest"], split["state"]["digest"]);
         assert_eq!(answer(&page, "lab('vote').seek({ step: 20 })").await["state"]["step"], json!(20));
-        let loaded = answer(&page, "lab('vote').load('#scenario=raft/leader-crash&step=10')").await;
+        let loaded = answer(&page, "lab('vote').load('#scenario=raft/leader-crash@1&step=10')").await;
         assert_eq!(loaded["state"]["step"], json!(10), "{loaded}");
         let refused = answer(&page, "lab('vote').load('#scenario=raft/no-such-story')").await;
         assert!(refused["refused"].as_str().is_some_and(|why| why.contains("no-such-story")), "{refused}");

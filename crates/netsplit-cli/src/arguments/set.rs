@@ -47,8 +47,10 @@ impl SetArguments {
         }
         if *record != before {
             // These were about another run.
-            record.expect.clear();
-            opened.position = opened.position.by_time();
+            record.forget_claims();
+            if opened.position.step.is_some() {
+                opened.position = opened.position.by_time();
+            }
         }
         check(record).context("--set")
     }

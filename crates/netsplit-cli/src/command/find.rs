@@ -30,7 +30,7 @@ pub(super) fn find(arguments: &FindArguments, out: &mut dyn Write, err: &mut dyn
     let mut opened = source::open(&arguments.what, &arguments.set, err)?;
     opened.record.scenario.flaws.extend(arguments.flaw.iter().cloned());
     // The expectations were about other runs.
-    opened.record.expect.clear();
+    opened.record.forget_claims();
     let search = Search::new(&opened.record, &options(arguments))?;
     let checked = checked(arguments, &search, &opened.record)?;
 

@@ -53,6 +53,7 @@ fn once(arguments: &RunArguments, out: &mut dyn Write, err: &mut dyn Write) -> R
     let mut opened = source::open(&arguments.what, &arguments.set, err)?;
     if let Some(nodes) = arguments.nodes {
         opened.record.scenario.nodes = nodes;
+        opened.record.scenario.forget_moments();
         // The clients of a bare script are ours to place.
         if nodes == 1 && code::is_named_so(&arguments.what) {
             opened.record.scenario.clients.iter_mut().for_each(|client| client.home = None);

@@ -25,7 +25,8 @@ fn the_moment_is_a_step_a_time_or_the_end() {
     let scenario = "raft/minority-leader";
     assert!(drawn(&[scenario, "--step", "300"]).contains("step=\"300\""));
     assert!(drawn(&[scenario, "--at", "1.5s"]).contains("1.500 s"));
-    assert!(drawn(&[scenario]).contains("6.000 s"));
+    assert!(drawn(&[scenario]).contains("2.602 s"), "its point");
+    assert!(drawn(&["raft/minority-leader@1"]).contains("6.000 s"));
     assert_ne!(drawn(&[scenario, "--step", "300"]), drawn(&[scenario, "--step", "300", "--seed", "3"]));
     let both = netsplit(&["picture", scenario, "--step", "3", "--at", "1s"]);
     assert_eq!(both.code, 2, "{}", both.err);
@@ -52,4 +53,13 @@ fn a_picture_is_written_to_a_file() {
     let name = path.to_str().expect("plain");
     assert_eq!(drawn(&["raft/first-election", "--out", name]), "");
     assert_eq!(fs::read_to_string(&path).expect("it was written"), drawn(&["raft/first-election"]));
+}
+
+#[test]
+fn an_explicit_time_counts_even_if_the_scenario_opens_there() {
+    let link = "#scenario=raft/leader-crash@2";
+    assert!(netsplit(&["run", link]).out.contains("at 5.000 s of 5.000 s"));
+    let at_opening = format!("{link}&t=975000");
+    assert!(netsplit(&["run", &at_opening]).out.contains("at 0.975 s of 5.000 s"));
+    assert!(drawn(&[&at_opening]).contains("0.975 s"));
 }

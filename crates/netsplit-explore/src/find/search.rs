@@ -236,7 +236,7 @@ fn without_faults(record: &RunRecord) -> RunRecord {
     let mut base = record.clone();
     base.script.retain(|entry| !entry.muted && !is_fault(&entry.what));
     base.change_extension(|extension| extension.faults.clear());
-    base.expect.clear();
+    base.forget_claims();
     // The summary and these moments are about the faults that were dropped.
     base.scenario.summary.clear();
     (base.scenario.opens, base.scenario.point) = (SimTime::ZERO, None);

@@ -161,6 +161,7 @@ fn steady(record: &RunRecord) -> RunRecord {
         }
     });
     base.scenario.summary.clear();
+    base.forget_claims();
     (base.scenario.opens, base.scenario.point) = (SimTime::ZERO, None);
     base.set_until(measurable(base.rate()));
     base

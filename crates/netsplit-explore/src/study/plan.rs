@@ -91,6 +91,7 @@ impl Plan {
         }
         plan.record.set_until(length);
         // The scenario's own moments say nothing about the run of another point.
+        plan.record.forget_claims();
         (plan.record.scenario.opens, plan.record.scenario.point) = (SimTime::ZERO, None);
         plan.seeds = match seeds {
             Some(seeds) => seeds,

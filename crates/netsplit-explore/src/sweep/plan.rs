@@ -31,7 +31,7 @@ impl Plan {
         open::check(record)?;
         let mut record = record.clone();
         // Expectations apply only to the scenario's own seed.
-        record.expect.clear();
+        record.forget_claims();
         let model = judge::model(&record.scenario);
         let judged = claims.iter().filter_map(|claim| Some(claim.of(model?))).collect();
         Ok(Self { name: name(&record), record, judged, budget, reads: None })

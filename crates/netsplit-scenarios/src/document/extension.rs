@@ -74,6 +74,27 @@ impl Scenario {
         }
     }
 
+    /// Drops its moments, which describe one run.
+    #[doc(hidden)]
+    pub fn forget_moments(&mut self) {
+        let mut extension = self.extension();
+        if !extension.moments.is_empty() {
+            extension.moments.clear();
+            self.set_extension(&extension);
+        }
+    }
+
+    /// Whether the two are equal apart from their moments, which a changed fault schedule removes.
+    #[doc(hidden)]
+    pub fn is_same_experiment(&self, other: &Self) -> bool {
+        let plain = |scenario: &Self| {
+            let mut plain = scenario.clone();
+            plain.forget_moments();
+            plain
+        };
+        self == other || plain(self) == plain(other)
+    }
+
     /// The protocol's own parameters.
     #[doc(hidden)]
     pub fn protocol_params(&self) -> impl Iterator<Item = (&String, &ParamValue)> {
@@ -118,7 +139,7 @@ impl RunRecord {
         change(&mut extension);
         if extension != before {
             self.scenario.set_extension(&extension);
-            self.expect.clear();
+            self.forget_claims();
         }
     }
 }

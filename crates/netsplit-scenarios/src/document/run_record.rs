@@ -70,11 +70,26 @@ impl RunRecord {
         (!muted).then(|| self.script[..position].iter().filter(|entry| !entry.muted).count())
     }
 
+    /// Drops the expectations and the moments. They describe one run, so every change to that run calls this.
+    #[doc(hidden)]
+    pub fn forget_claims(&mut self) {
+        self.expect.clear();
+        self.scenario.forget_moments();
+    }
+
+    /// A copy that is about to be changed; see [`forget_claims`](Self::forget_claims).
+    #[doc(hidden)]
+    pub fn without_claims(&self) -> Self {
+        let mut copy = self.clone();
+        copy.forget_claims();
+        copy
+    }
+
     /// Sets the seed. Changing it clears the expectations, which applied to the old seed.
     pub fn set_seed(&mut self, seed: u64) {
         if self.scenario.seed != seed {
             self.scenario.seed = seed;
-            self.expect.clear();
+            self.forget_claims();
         }
     }
 
@@ -83,7 +98,7 @@ impl RunRecord {
         let scenario = &mut self.scenario;
         (scenario.until, scenario.opens) = (until, scenario.opens.min(until));
         scenario.point = scenario.point.filter(|point| *point <= until);
-        self.expect.clear();
+        self.forget_claims();
     }
 
     /// Inserts an entry in time order, after others at the same instant, and returns its position.
@@ -91,7 +106,7 @@ impl RunRecord {
         let after = (entry.at, entry.rank);
         let place = self.script.partition_point(|other| (other.at, other.rank) <= after);
         self.script.insert(place, entry);
-        self.expect.clear();
+        self.forget_claims();
         place
     }
 
@@ -112,7 +127,7 @@ impl RunRecord {
         for scheduled in &script[kept..] {
             self.insert(Entry { sketch: sketch.take(), ..scheduled.clone().into() });
         }
-        self.expect.clear();
+        self.forget_claims();
     }
 
     fn number_of_heard(&self) -> usize {

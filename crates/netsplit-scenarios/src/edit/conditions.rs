@@ -84,7 +84,7 @@ impl RunRecord {
     /// Removes the initial condition of this kind.
     pub fn remove_condition(&mut self, like: &Condition) {
         self.script.retain(|entry| entry.initial_condition().is_none_or(|own| !own.replaces(like)));
-        self.expect.clear();
+        self.forget_claims();
     }
 
     /// Moves a participant into a region. A client then contacts a server of that region first, if there is one.

@@ -114,7 +114,7 @@ impl RunRecord {
             regions.put(new, regions.of(neighbour));
             self.set_condition(Condition::Regions(regions));
         }
-        self.expect.clear();
+        self.forget_claims();
     }
 
     pub(crate) fn rename(&mut self, to: Renamed<'_>) {
@@ -137,7 +137,7 @@ impl RunRecord {
                 _ => true,
             });
         });
-        self.expect.clear();
+        self.forget_claims();
     }
 }
 

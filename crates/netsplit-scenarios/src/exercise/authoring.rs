@@ -137,7 +137,7 @@ fn skeleton(title: &str, blanked: &str) -> String {
 
 /// The solution's clients, servers and model, without what the teacher did to this one run.
 fn scenario_of(solution: &RunRecord, title: String) -> RunRecord {
-    let mut record = RunRecord { expect: Vec::new(), ..solution.clone() };
+    let mut record = solution.without_claims();
     record.script.retain(|entry| !entry.muted && !is_fault(&entry.what));
     let scenario = &mut record.scenario;
     (scenario.title, scenario.summary) = (title, String::new());

@@ -52,7 +52,7 @@ impl Setting {
 
     pub(super) fn record(self) -> Result<RunRecord, LinkError> {
         let mut record = Written::of(self.scenario.as_deref().unwrap_or_default()).record()?;
-        record.expect.clear();
+        record.forget_claims();
         record.scenario.seed = self.seed.unwrap_or(record.scenario.seed);
         record.scenario.params.extend(self.params);
         record.scenario.flaws = self.flaws.unwrap_or(record.scenario.flaws);

@@ -194,7 +194,7 @@ fn gallery_name(record: &RunRecord) -> Option<(Source, Option<u64>)> {
         let seed = record.scenario.seed;
         let other_seed = (seed != original.scenario.seed).then_some(seed);
         original.set_seed(seed);
-        (original.scenario == record.scenario && original.script == record.script)
+        (original.scenario.is_same_experiment(&record.scenario) && original.script == record.script)
             .then(|| (Source::Gallery { path: item.path.to_owned(), revision: Some(revision) }, other_seed))
     })
 }

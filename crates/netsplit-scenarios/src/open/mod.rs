@@ -194,6 +194,7 @@ fn read_record(document: &Value) -> Result<RunRecord, OpenError> {
         "reconnect_after",
         "pacing",
         "lab",
+        "moments",
         "map",
     ];
     let mut scenario: Scenario = read_part(document, Some(beside)).map_err(of_a_scenario)?;

@@ -6,6 +6,7 @@ mod embedded;
 mod fault_rule;
 mod pacing;
 mod rate;
+mod story_moment;
 mod users;
 
 use serde::{Deserialize, Deserializer, Serialize};
@@ -16,6 +17,7 @@ pub use embedded::Embedded;
 pub use fault_rule::{Action, FaultRule, Target};
 pub use pacing::Pacing;
 pub use rate::{BadRate, Rate};
+pub use story_moment::StoryMoment;
 pub use users::{Daily, Ramp, Spike, Users};
 
 use crate::bounded::{list, or_default};
@@ -55,6 +57,9 @@ pub struct Extension {
     /// The lab whose control the page shows with it. This does not affect the run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lab: Option<String>,
+    /// The turning points of the run, in order. They do not affect it.
+    #[serde(default, deserialize_with = "short_list", skip_serializing_if = "Vec::is_empty")]
+    pub moments: Vec<StoryMoment>,
     /// A service map. Only the protocol that runs it reads it, so other runs need none of its code.
     #[doc(hidden)]
     #[serde(skip)]

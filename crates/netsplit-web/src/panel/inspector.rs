@@ -12,8 +12,8 @@ use super::why::questions;
 use crate::browser::language;
 use crate::browser::loading::need;
 use crate::parts::ANALYSIS;
+use crate::state::model::Model;
 use crate::state::msg::{Msg, Selection};
-use crate::state::session::Session;
 use crate::widgets::button::{ButtonStyle, button};
 
 /// Renders the inspector, or the scenario's summary while nothing is selected.
@@ -25,7 +25,7 @@ pub(crate) fn inspector(props: &DetailsProps) -> Html {
         let selected = props.selection.is_some();
         html! {
             <div class="inspector">
-                if !selected { { story(session) } }
+                if !selected { { story(model) } }
                 <div class="inspector-head">
                     <h3>{ picture.title }</h3>
                     if selected {
@@ -56,8 +56,8 @@ pub(crate) fn inspector(props: &DetailsProps) -> Html {
     })
 }
 
-fn story(session: &Session) -> Html {
-    let scenario = session.scenario();
+fn story(model: &Model) -> Html {
+    let scenario = model.session().scenario();
     let (summary, source) = source_link::split(language::of_document(&scenario.summary));
     let source = source.map(|link| {
         html! {
@@ -70,7 +70,7 @@ fn story(session: &Session) -> Html {
     html! {
         <>
             <h3 class="story">{ language::of_document(&scenario.title) }</h3>
-            <p>{ summary }</p>
+            <p>{ model.own_run().map_or(summary, |own| own.sentence()) }</p>
             { source.unwrap_or_default() }
         </>
     }

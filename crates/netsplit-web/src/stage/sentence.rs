@@ -1,16 +1,19 @@
 //! Chooses the stage's one sentence, and keeps it long enough to be read.
 //!
-//! A lab explains its situation, and any other scenario begins with its summary. Single events are narrated once
-//! neither has anything to say, and whenever the reader pauses or steps.
+//! A lab explains its situation, a story tells its moments, and any other scenario begins with its summary. Single
+//! events are narrated once these have nothing to say, and whenever the reader pauses or steps.
 
 use netsplit_sim::time::SimDuration;
 use netsplit_view::text::narrator::Narrator;
 use netsplit_view::text::sentence::Headline;
 use netsplit_words::say;
 
+use crate::browser::language;
 use crate::parts::CONTROLS;
 use crate::state::model::Model;
+use crate::state::session::end_of_micro;
 use crate::state::stage_contract::Side;
+use crate::state::story::played_in;
 
 /// How long a sentence stays while the run plays, in milliseconds of real time.
 pub const READING_MS: f64 = 2_500.0;
@@ -18,6 +21,9 @@ pub const READING_MS: f64 = 2_500.0;
 const GLANCE_MS: f64 = 1_000.0;
 /// How long a summary stays for each byte of its text, which is about one letter.
 const LETTER_MS: f64 = 60.0;
+
+/// How long the page says that the user has left a story.
+const OWN_RUN_MS: f64 = 6_000.0;
 
 /// The sentence above the drawing.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,6 +36,10 @@ pub enum Sentence {
     Countdown(String),
     /// What a scenario is about.
     Summary(String),
+    /// A turning point of a story.
+    Moment(String),
+    /// The user has left a story, and a button leads back to it.
+    OwnRun(String),
     /// One event.
     Event(Headline),
 }
@@ -38,9 +48,12 @@ impl Sentence {
     /// Its words.
     pub fn text(&self) -> &str {
         match self {
-            Self::Situation(text) | Self::BetterWall(text) | Self::Countdown(text) | Self::Summary(text) => {
-                text
-            }
+            Self::Situation(text)
+            | Self::BetterWall(text)
+            | Self::Countdown(text)
+            | Self::Summary(text)
+            | Self::Moment(text)
+            | Self::OwnRun(text) => text,
             Self::Event(headline) => &headline.text,
         }
     }
@@ -68,6 +81,11 @@ impl SentenceChooser {
     pub fn choose(&mut self, model: &Model, side: Side) -> Sentence {
         let (session, played) = (model.sides().side(side), model.playback().played_ms());
         let (edits, applied) = ((model.runs(), session.record().script.len()), session.run().applied());
+        // It must not wait for another sentence to be read, since the picture has moved on.
+        if let Some(sentence) = moment(model) {
+            self.shown = None;
+            return sentence;
+        }
         let before = self.shown.take().filter(|shown| shown.edits == edits && model.playback().playing());
         let is_unread = |shown: &Shown| {
             let time = if shown.applied == applied { READING_MS } else { GLANCE_MS };
@@ -91,6 +109,7 @@ impl SentenceChooser {
         let of_lab = || CONTROLS.get().ok().and_then(|controls| (controls.lab_sentence)(model, side));
         of_lab()
             .or_else(|| invitation(model))
+            .or_else(|| own_run(model))
             .or_else(|| summary(model))
             .or(event.map(Sentence::Event))
             .unwrap_or_else(|| Sentence::Situation(nothing_yet(model).to_owned()))
@@ -118,7 +137,23 @@ fn invitation(model: &Model) -> Option<Sentence> {
 
 fn summary(model: &Model) -> Option<Sentence> {
     let text = model.ui().summary.as_ref().filter(|_| is_watched(model) && !model.sides().can_undo())?;
-    (model.playback().played_ms() < text.len() as f64 * LETTER_MS).then(|| Sentence::Summary(text.clone()))
+    // It follows the moments, since it also says what to try.
+    let time = model.story().map_or(0.0, |story| story.length_ms()) + text.len() as f64 * LETTER_MS;
+    (model.playback().played_ms() < time).then(|| Sentence::Summary(text.clone()))
+}
+
+fn moment(model: &Model) -> Option<Sentence> {
+    let now = model.session().run().now();
+    let story = model.story().filter(|story| is_watched(model) || story.is_stop(now))?;
+    Some(Sentence::Moment(language::of_document(story.sentence(now)?).to_owned()))
+}
+
+fn own_run(model: &Model) -> Option<Sentence> {
+    let (own, now) = (model.own_run()?, model.session().run().now());
+    let playback = model.playback();
+    let until =
+        if playback.playing() { own.since + played_in(OWN_RUN_MS, playback.pace()) } else { own.since };
+    (own.since..=end_of_micro(until)).contains(&now).then(|| Sentence::OwnRun(own.sentence().to_owned()))
 }
 
 fn nothing_yet(model: &Model) -> &'static str {

@@ -9,6 +9,7 @@ use yew::prelude::{Callback, Html, classes, html};
 use super::invitation;
 use super::legend::Legend;
 use super::sentence::Sentence;
+use crate::state::msg::Msg;
 use crate::state::stage_contract::StageProps;
 use crate::widgets::button::{ButtonStyle, button};
 use crate::widgets::citation::citation;
@@ -21,7 +22,10 @@ pub fn head(props: &StageProps, sentence: &Sentence, papers: &[Paper], verdicts:
     let has_row = props.layout.rows.sentence > 0.0;
     // The reference is a link, and too small for a finger.
     let has_aside = props.layout.rows.is_wide && !props.layout.is_coarse;
-    let is_note = !matches!(sentence, Sentence::Event(_) | Sentence::Summary(_));
+    let is_note = !matches!(sentence, Sentence::Event(_) | Sentence::Summary(_) | Sentence::Moment(_));
+    // A narrow stage needs the room for its events, and has the reset button.
+    let has_way_back = matches!(sentence, Sentence::OwnRun(_))
+        || (props.layout.rows.is_wide && props.app.read(|model| model.own_run().is_some()));
     html! {
         <div class="stage-head">
             if has_row {
@@ -34,6 +38,7 @@ pub fn head(props: &StageProps, sentence: &Sentence, papers: &[Paper], verdicts:
                         }
                     </div>
                     if let Sentence::BetterWall(_) = sentence { { button(ButtonStyle::Framed, say!("Move the wall"), move_wall) } }
+                    if has_way_back { { button(ButtonStyle::Framed, say!("Back to the story"), props.app.sends(Msg::BackToStory)) } }
                 </div>
             }
             if let Some(verdicts) = verdicts {

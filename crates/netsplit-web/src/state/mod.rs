@@ -18,4 +18,5 @@ pub mod playback;
 pub mod search;
 pub mod session;
 pub mod stage_contract;
+pub(crate) mod story;
 mod wall_lines;

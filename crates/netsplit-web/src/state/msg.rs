@@ -162,10 +162,12 @@ pub enum Msg {
     Viewport(Viewport),
     /// Starts or ends a presentation.
     Present(bool),
-    /// A presenter's remote: goes to a lesson's next beat, or to a run's next election or fault.
+    /// A presenter's remote: goes to a lesson's next beat, or to a run's next moment, election or fault.
     PageForward,
     /// The same, backwards.
     PageBack,
+    /// Leaves the user's own run, and plays the scenario as it was opened.
+    BackToStory,
     /// Changes the decisive setting of a lab.
     Lab(super::lab::Setting),
     /// Whether motion is reduced.

@@ -10,7 +10,8 @@ use netsplit_sim::id::Step;
 use netsplit_sim::run::{Progress, Run, Stopped};
 use netsplit_sim::time::{SimDuration, SimTime};
 
-use super::session::{Place, Session};
+use super::session::{Place, Session, end_of_micro};
+use super::story::{Story, WAIT_MS};
 
 /// Where the cursor is going.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -127,7 +128,7 @@ impl Playback {
         self.drive = drive;
         self.stop = None;
         self.hurry = Speed(0);
-        self.since_step = STILL_STEP_MS;
+        self.since_step = f64::INFINITY;
         self.late_frames = 0;
     }
 
@@ -173,10 +174,14 @@ impl Playback {
 
     fn tick_still(&mut self, session: &mut Session, elapsed: f64) -> Result<Ticked, Stopped> {
         self.since_step += elapsed;
-        if self.since_step < STILL_STEP_MS {
+        let moment = self.story(session).and_then(|story| story.next(session.run().now()));
+        if self.since_step < if moment.is_some() { WAIT_MS } else { STILL_STEP_MS } {
             return Ok(Ticked::Going);
         }
         self.since_step = 0.0;
+        if let Some(at) = moment {
+            return session.seek(Place::At(end_of_micro(at))).map(|()| Ticked::Going);
+        }
         match session.step_forward()? {
             Progress::Ended => Ok(Ticked::Ended),
             Progress::Arrived | Progress::Underway => Ok(Ticked::Going),
@@ -189,7 +194,8 @@ impl Playback {
         elapsed: f64,
         clock: &dyn Fn() -> f64,
     ) -> Result<Ticked, Stopped> {
-        let advance = self.advance(session.run(), elapsed);
+        let of_story = self.story(session).and_then(|story| story.advance(session.run().now(), elapsed));
+        let advance = of_story.unwrap_or_else(|| self.advance(session.run(), elapsed)).max(SimDuration(1));
         let stop = self.stop.unwrap_or(SimTime::MAX);
         let target = (session.run().now() + advance).min(stop);
         let progress = slice(session, Place::At(target), clock)?;
@@ -199,6 +205,11 @@ impl Playback {
         }
         let over = progress == Progress::Ended || session.run().now() >= session.run().until();
         Ok(if over { Ticked::Ended } else { Ticked::Going })
+    }
+
+    /// The story that sets the pace, unless the user has taken charge of it.
+    fn story(&self, session: &Session) -> Option<Story> {
+        Story::of(session.scenario()).filter(|_| self.skip_quiet && self.pace() == session.scenario().speed)
     }
 
     /// How far virtual time advances in `elapsed` milliseconds.
@@ -211,7 +222,7 @@ impl Playback {
             Some(left) if left > QUIET_MS * speed => pace.max(left * (elapsed / QUIET_DECAY_MS).min(1.0)),
             _ => pace,
         };
-        SimDuration(advance.max(1.0) as u64)
+        SimDuration(advance as u64)
     }
 }
 

@@ -11,7 +11,7 @@ use netsplit_web::state::options::Options;
 
 /// The minority leader scenario, paused while there are two leaders.
 fn page() -> Model {
-    let mut model = cold_start("#scenario=raft/minority-leader", Options::default(), false);
+    let mut model = cold_start("#scenario=raft/minority-leader@1", Options::default(), false);
     model.update(Msg::Seek(SimTime::from_millis(1_900)));
     settle(&mut model);
     model

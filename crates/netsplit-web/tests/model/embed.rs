@@ -52,7 +52,7 @@ fn page(query: &str, fragment: &str) -> Model {
 }
 
 fn embedded() -> Model {
-    page("?embed=1", "#scenario=raft/minority-leader")
+    page("?embed=1", "#scenario=raft/minority-leader@1")
 }
 
 fn does(model: &mut Model, command: HostCommand) -> Result<Value, String> {
@@ -131,7 +131,7 @@ fn every_message_that_the_schema_allows_is_understood() {
         Value::Object(message.clone())
     };
     let messages = [
-        own("load", json!({ "fragment": "#scenario=raft/minority-leader" })),
+        own("load", json!({ "fragment": "#scenario=raft/minority-leader@1" })),
         own("load", json!({ "document": { "schema": 1 } })),
         own("play", json!({})),
         own("pause", json!({})),
@@ -176,7 +176,7 @@ fn every_message_that_the_schema_allows_is_understood() {
 #[test]
 fn an_embedded_page_opens_at_rest_unless_it_is_asked_to_play() {
     assert!(!embedded().playback().playing());
-    assert!(page("?embed=1&play=1", "#scenario=raft/minority-leader").playback().playing());
+    assert!(page("?embed=1&play=1", "#scenario=raft/minority-leader@1").playback().playing());
 }
 
 #[test]
@@ -286,7 +286,7 @@ fn what_is_locked_stays_and_the_page_says_why() {
 
 #[test]
 fn a_lock_of_something_unknown_is_a_warning() {
-    let model = page("?lock=quorum_size:1..3", "#scenario=raft/minority-leader");
+    let model = page("?lock=quorum_size:1..3", "#scenario=raft/minority-leader@1");
     let notices: Vec<_> = model.ui().notices.iter().map(|notice| notice.text.as_str()).collect();
     assert!(notices.iter().any(|text| text.contains("quorum_size")), "{notices:?}");
 }
@@ -301,11 +301,11 @@ fn only_the_panels_that_were_named_are_open_at_first() {
 
 #[test]
 fn claims_are_kept_back_until_somebody_says_what_they_expect() {
-    let mut model = page("?verdict=after-prediction", "#scenario=raft/minority-leader");
+    let mut model = page("?verdict=after-prediction", "#scenario=raft/minority-leader@1");
     assert!(model.keeps_verdict());
     model.update(Msg::Predict(Prediction::Holds));
     assert!(!model.keeps_verdict());
-    model.update(Msg::Open("#scenario=raft/minority-leader".to_owned(), Origin::Inside));
+    model.update(Msg::Open("#scenario=raft/minority-leader@1".to_owned(), Origin::Inside));
     assert!(model.keeps_verdict(), "another run is another question");
     assert!(!embedded().keeps_verdict());
 }

@@ -17,7 +17,7 @@ use netsplit_web::state::options::Options;
 use netsplit_web::state::stage_contract::Side;
 
 /// A flaw lets a leader that was cut off answer reads from its own store.
-const STALE: &str = "#scenario=raft/stale-local-read&step=0";
+const STALE: &str = "#scenario=raft/stale-local-read@1&step=0";
 
 fn page(fragment: &str) -> Model {
     let mut model = cold_start(fragment, Options::default(), false);

@@ -107,7 +107,7 @@ fn a_figure_that_chooses_its_height_shows_its_lab_in_any_column_and_does_not_loo
 fn frames_of_the_usual_fixed_sizes_keep_all_their_controls() {
     for (width, height) in [(480, 480), (640, 400), (700, 450), (720, 450), (1_080, 675)] {
         let layout =
-            open("?embed=1", "#scenario=raft/minority-leader", viewport(width, height, false)).layout();
+            open("?embed=1", "#scenario=raft/minority-leader@1", viewport(width, height, false)).layout();
         assert_eq!(layout.last, Part::Tabs, "{layout:?}");
     }
 }

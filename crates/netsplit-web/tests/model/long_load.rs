@@ -12,7 +12,7 @@ use netsplit_web::state::stage_contract::Side;
 const LONG: &str = include_str!("../../../netsplit-view/tests/metrics/long_load.json");
 
 fn page() -> Model {
-    let mut model = cold_start("#scenario=raft/first-election&step=0", Options::default(), false);
+    let mut model = cold_start("#scenario=raft/first-election@1&step=0", Options::default(), false);
     model.update(Msg::OpenDocument { text: LONG.to_owned(), fragment: "#".to_owned() });
     model
 }
@@ -42,7 +42,7 @@ fn running_to_the_end_shows_its_progress_can_be_paused_and_ends_with_a_verdict_o
 #[test]
 fn the_drawer_fills_the_page_until_it_closes_or_would_hide_a_panel() {
     for (panel, still_fills) in [(Panel::Answers, true), (Panel::Metrics, false), (Panel::Settings, false)] {
-        let mut model = cold_start("#scenario=raft/first-election&step=0", Options::default(), false);
+        let mut model = cold_start("#scenario=raft/first-election@1&step=0", Options::default(), false);
         model.update(Msg::Panel(Panel::Metrics));
         model.update(Msg::Choose(Choices { fills: true, ..Choices::default() }));
         assert!(model.ui().fills_page());

@@ -35,6 +35,7 @@ mod locking;
 mod long_load;
 mod map_editing;
 mod memory;
+mod moments;
 mod own_lessons;
 mod own_protocols;
 mod param_form;

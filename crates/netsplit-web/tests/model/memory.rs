@@ -20,7 +20,7 @@ const SLACK: usize = 1 << 19;
 
 #[test]
 fn what_operations_and_keyframes_take_of_a_long_run_events_give_up() {
-    let mut model = cold_start("#scenario=raft/first-election&step=0", Options::default(), false);
+    let mut model = cold_start("#scenario=raft/first-election@1&step=0", Options::default(), false);
     model.update(Msg::OpenDocument { text: BUSY.to_owned(), fragment: "#".to_owned() });
     let kept = Vec::from_iter((5..=60).step_by(5).map(|minutes| {
         model.update(Msg::Seek(SimTime::from_millis(minutes * 60_000)));

@@ -49,7 +49,7 @@ fn leaving_full_screen_ends_a_presentation_that_the_menu_began() {
 
 #[test]
 fn the_remote_stops_at_each_election_and_fault_and_stays_at_the_last() {
-    let mut model = presenting("#scenario=raft/minority-leader&step=0");
+    let mut model = presenting("#scenario=raft/minority-leader@1&step=0");
     let mut stops = Vec::from_iter((0..12).map(|_| press(&mut model, Msg::PageForward)));
     stops.dedup();
     let marks = model.session().run().known_marks().iter();

@@ -19,22 +19,22 @@ use crate::layout::{LABS, open, viewport};
 const AP: &str = "#scenario=register/lab-ap";
 const FRAME_MS: f64 = 50.0;
 
-struct Reader {
-    model: Model,
+pub(crate) struct Reader {
+    pub(crate) model: Model,
     chooser: SentenceChooser,
 }
 
 impl Reader {
-    fn new(query: &str, fragment: &str) -> Self {
+    pub(crate) fn new(query: &str, fragment: &str) -> Self {
         Self { model: open(query, fragment, viewport(390, 664, true)), chooser: SentenceChooser::default() }
     }
 
-    fn sentence(&mut self) -> Sentence {
+    pub(crate) fn sentence(&mut self) -> Sentence {
         self.chooser.choose(&self.model, Side::First)
     }
 
     /// The sentences of so many seconds of playback, each with the milliseconds for which it stood.
-    fn watch(&mut self, seconds: f64) -> Vec<(String, f64)> {
+    pub(crate) fn watch(&mut self, seconds: f64) -> Vec<(String, f64)> {
         let mut seen: Vec<(String, f64)> = Vec::new();
         for _ in 0..(seconds * 1_000.0 / FRAME_MS) as u32 {
             let text = self.sentence().text().to_owned();
@@ -47,7 +47,7 @@ impl Reader {
         seen
     }
 
-    fn tap_wall(&mut self) {
+    pub(crate) fn tap_wall(&mut self) {
         let wall = usual_wall(self.model.session().run(), self.model.session().layout());
         self.model.update(Msg::Intervene {
             what: Intervention::SetWall(WallId(1), wall.cuts),
@@ -126,7 +126,7 @@ fn a_wall_that_is_not_offered_is_not_mentioned() {
 
 #[test]
 fn a_story_begins_with_its_summary_and_no_sentence_flickers() {
-    for path in ["raft/minority-leader", "raft/split-vote", "gossip/some-never-hear"] {
+    for path in ["raft/minority-leader@1", "raft/split-vote@1", "gossip/some-never-hear"] {
         let mut reader = Reader::new("", &format!("#scenario={path}"));
         let summary = reader.model.ui().summary.clone().unwrap();
         let mut seen = reader.watch(30.0);

@@ -176,7 +176,7 @@ fn a_model_decides_which_faults_are_offered_and_what_is_promised() {
 
 #[test]
 fn an_election_is_explained_by_the_queue_of_a_saturated_leader() {
-    let model = opened("#scenario=raft/saturated-leader&t=1500000");
+    let model = opened("#scenario=raft/saturated-leader@1&t=1500000");
     let run = model.session().run();
     let times_out = run.past().find(|event| {
         event.time > SimTime::from_millis(1_000)

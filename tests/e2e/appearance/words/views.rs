@@ -11,7 +11,7 @@ pub struct View {
 }
 
 /// A moment with an active wall, two leaders, and messages in flight.
-pub const MOMENT: &str = "#scenario=raft/minority-leader&step=300";
+pub const MOMENT: &str = "#scenario=raft/minority-leader@1&step=300";
 /// A moment at which the replicas differ.
 const STORES: &str = "#scenario=quorum-replication/lab&t=4800000";
 
@@ -66,7 +66,7 @@ pub const VIEWS: &[View] = &[
         "#scenario=register/cp-lab&vs=register/ap-lab&t=2600000",
         &["byId('tab-metrics')"],
     ),
-    view("answers", "#scenario=raft/leader-far-away&t=9000000&ask=writes", &[]),
+    view("answers", "#scenario=raft/leader-far-away@1&t=9000000&ask=writes", &[]),
     view("load", "#scenario=register/eighty-percent-busy&t=25000000", &["byId('tab-metrics')"]),
     view(
         "regions",
@@ -78,15 +78,15 @@ pub const VIEWS: &[View] = &[
     view("staleness", STORES, &["byId('tab-metrics')", "button(/How stale can reads be/)"]),
     view(
         "embedded page",
-        "&embed=1&panels=all&verdict=after-prediction#scenario=raft/minority-leader&step=300",
+        "&embed=1&panels=all&verdict=after-prediction#scenario=raft/minority-leader@1&step=300",
         &[],
     ),
 ];
 
 /// Views embedded in frames of other pages.
 pub const EMBEDS: &[View] = &[
-    view("frame", "&embed=1#scenario=raft/minority-leader&step=300", &[]),
-    view("frame with a log", "&embed=1&panels=log#scenario=raft/minority-leader&step=300", &[]),
+    view("frame", "&embed=1#scenario=raft/minority-leader@1&step=300", &[]),
+    view("frame with a log", "&embed=1&panels=log#scenario=raft/minority-leader@1&step=300", &[]),
     view("frame with a lesson", "&embed=1#lesson=first-cut/3", &[]),
     view("frame without controls", "&embed=1&controls=none#scenario=register/ap-lab&t=2600000", &[]),
 ];

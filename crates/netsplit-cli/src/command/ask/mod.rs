@@ -107,7 +107,7 @@ fn set_up(arguments: &AskArguments, opened: &mut Opened, err: &mut dyn Write) ->
         writeln!(err, "netsplit: {warning}")?;
     }
     opened.record.set_seed(arguments.seed.unwrap_or(given.scenario.seed));
-    if opened.record != given {
+    if opened.record != given && opened.position.step.is_some() {
         opened.position = opened.position.by_time();
     }
     let mut until = arguments.until;

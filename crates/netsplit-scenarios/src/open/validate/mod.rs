@@ -10,6 +10,7 @@ use netsplit_sim::describe::{About, BadSetting, Settings};
 use netsplit_sim::extension::Extension;
 use netsplit_sim::id::{Link, NodeId, Topology};
 use netsplit_sim::intervention::Intervention;
+use netsplit_sim::time::SimDuration;
 use netsplit_sim::workload::Workload;
 
 use crate::document::Rollout;
@@ -137,6 +138,17 @@ fn check_opening(scenario: &Scenario) -> Result<(), OpenError> {
     }
     if scenario.point.is_some_and(|point| point < scenario.opens || point > scenario.until) {
         return Err(impossible("point", "`point` must be between `opens` and `until`"));
+    }
+    let mut earliest = scenario.opens;
+    for (index, moment) in scenario.extension().moments.iter().enumerate() {
+        if !(earliest..=scenario.until).contains(&moment.at) {
+            let problem = "list the moments in the order of their times, between `opens` and `until`";
+            return Err(impossible(format!("moments[{index}].at"), problem));
+        }
+        if moment.says.trim().is_empty() {
+            return Err(impossible(format!("moments[{index}].says"), "a moment needs a sentence"));
+        }
+        earliest = moment.at + SimDuration(1);
     }
     Ok(())
 }

@@ -46,7 +46,7 @@ pub struct SeedsProps {
 
 /// The part of a run that a sweep depends on. Opening one of the sweep's own seeds leaves it unchanged.
 pub(super) fn without_seed(record: &RunRecord) -> RunRecord {
-    let mut record = RunRecord { expect: Vec::new(), ..record.clone() };
+    let mut record = record.without_claims();
     record.set_seed(0);
     record
 }

@@ -59,7 +59,7 @@ impl Series {
         let before = series
             .filter(|it| it.after == *record && !stands_alone)
             .map_or_else(|| record.clone(), |it| it.before);
-        let mut after = RunRecord { expect: Vec::new(), ..before.clone() };
+        let mut after = before.without_claims();
         setting.apply(&mut after);
         Self { before: if stands_alone { after.clone() } else { before }, after }
     }

@@ -77,7 +77,7 @@ pub struct Content {
     pub is_comparing: bool,
     /// Whether the run is a service map, whose stage has buttons of its own.
     pub is_map: bool,
-    /// Whether the first sentence is a scenario's summary, which is longer than the others.
+    /// Whether it tells a scenario's summary or moments, which are longer than other sentences.
     pub has_summary: bool,
     /// Whether a lesson withholds the verdicts until a prediction is made.
     pub hides_verdicts: bool,

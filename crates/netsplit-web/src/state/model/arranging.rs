@@ -39,7 +39,7 @@ impl Model {
             is_presenting: ui.is_presenting,
             is_comparing: self.sides.versus.is_some(),
             is_map: self.sides.active.run().map().is_some(),
-            has_summary: ui.summary.is_some(),
+            has_summary: ui.summary.is_some() || self.was_story(),
             hides_verdicts: self.lesson.is_some() && self.keeps_verdict(),
             has_tabs: panels.tabs().any(|panel| Some(panel) != task.panel()),
             has_drawer: panels.tabs().any(|panel| panel.area() == Area::Drawer),

@@ -2,11 +2,9 @@
 
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::document::error::OpenError;
-use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::edit::{code, own_script};
 use netsplit_scenarios::registry::presets;
 use netsplit_sim::describe::{Param, ParamValue};
-use netsplit_sim::id::Step;
 use netsplit_sim::intervention::Intervention;
 use netsplit_view::format;
 use netsplit_words::say;
@@ -178,7 +176,7 @@ impl Model {
         }
         // A figure invites a wall at once, so its cluster must be at work again.
         let is_figure = self.options.embed && self.lab().is_some();
-        self.changed(Some(if is_figure { Place::At(self.ui.opened_at) } else { Place::After(Step(0)) }))
+        self.changed(Some(if is_figure { Place::At(self.ui.opened_at) } else { self.start() }))
     }
 
     pub(super) fn set_seed(&mut self, seed: u64) -> Effects {
@@ -279,9 +277,8 @@ impl Model {
     ) -> Effects {
         let playing = self.playback.playing();
         let shared = self.sides.shared_setup(alike);
-        // Drop the expectations: they do not apply to the changed run.
         let set_up = |session: &mut Session| {
-            let mut record = RunRecord { expect: Vec::new(), ..session.record().clone() };
+            let mut record = session.record().without_claims();
             set(&mut record.scenario);
             own_script::describe(&mut record.scenario, &session.opened().scenario);
             session.replace(record)
@@ -292,7 +289,7 @@ impl Model {
         }
         self.runs += 1;
         // A record that describes the same experiment keeps its computed events and its cursor.
-        if let Err(stopped) = self.sides.active.approach(Place::After(Step(0))) {
+        if let Err(stopped) = self.sides.active.seek(self.start()) {
             self.ui.tell_stopped(&stopped);
         }
         self.playback.go(if playing { Drive::Play } else { Drive::Rest });

@@ -107,7 +107,7 @@ impl Model {
 }
 
 pub(super) fn change(session: &mut Session, edit: &dyn Fn(&mut RunRecord)) -> Result<(), String> {
-    let mut record = RunRecord { expect: Vec::new(), ..session.record().clone() };
+    let mut record = session.record().without_claims();
     let mut before = record.clone();
     edit(&mut record);
     if let Some(lab) = Lab::of(&before.scenario).filter(|_| outgrows_tuning(&before, &record)) {

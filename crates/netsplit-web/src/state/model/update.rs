@@ -168,8 +168,9 @@ impl Model {
             Msg::PreviousMark => self.previous_mark(),
             Msg::PageForward if self.lesson.is_some() => (LESSONS.get()?.change)(self, LessonChange::Next)?,
             Msg::PageBack if self.lesson.is_some() => (LESSONS.get()?.change)(self, LessonChange::Back)?,
-            Msg::PageForward => self.drive(Drive::NextTurn(self.sides.active.run().step())),
-            Msg::PageBack => self.previous_turn(),
+            Msg::PageForward => self.page_forward(),
+            Msg::PageBack => self.page_back(),
+            Msg::BackToStory => self.back_to_story(),
             Msg::Present(is_on) => self.present(is_on),
             Msg::Seek(time) => self.go(Place::At(end_of_micro(time))),
             Msg::SeekBy(nanos) => {

@@ -195,7 +195,7 @@ impl Branch {
     /// Replaces the record. The prefix that both runs share stays known; a different experiment restarts.
     pub(super) fn take(&mut self, record: Rc<RunRecord>) -> Result<(), OpenError> {
         check(&record)?;
-        if record.scenario == self.record.scenario {
+        if record.scenario.is_same_experiment(&self.record.scenario) {
             self.run.edit(record.scheduled()).map_err(refused)?;
         } else {
             self.run = open(&record)?;

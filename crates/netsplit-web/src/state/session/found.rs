@@ -69,7 +69,7 @@ impl Session {
         }
         subject.script.retain(|entry| !entry.muted && !is_fault(&entry.what));
         subject.change_extension(|extension| extension.faults.clear());
-        subject.expect.clear();
+        subject.forget_claims();
         subject.scenario.summary.clear();
         subject
     }

@@ -87,7 +87,7 @@ impl Session {
     /// A copy of the current run with `change` applied, also to the run that a reset restores.
     pub fn varied(&self, change: &dyn Fn(&mut RunRecord)) -> Result<Self, OpenError> {
         let varied = |record: &RunRecord| {
-            let mut record = RunRecord { expect: Vec::new(), ..record.clone() };
+            let mut record = record.without_claims();
             change(&mut record);
             record
         };
@@ -327,7 +327,7 @@ impl Session {
         {
             None => self.opened.clone(),
             Some(text) => {
-                let mut record = RunRecord { expect: Vec::new(), ..(*self.opened).clone() };
+                let mut record = self.opened.without_claims();
                 code::set(&mut record.scenario, &text);
                 own_script::describe(&mut record.scenario, &self.opened.scenario);
                 Rc::new(record)

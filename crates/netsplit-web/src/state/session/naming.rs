@@ -124,7 +124,7 @@ fn clipped(name: &str) -> String {
 /// Names for two compared runs: branches use their own names, other runs are named after what distinguishes them.
 pub fn side_by_side(first: &Session, second: &Session) -> [String; 2] {
     let branches = [first, second].map(|session| session.branch().name.clone());
-    if first.scenario() == second.scenario() && branches[0] != branches[1] {
+    if first.scenario().is_same_experiment(second.scenario()) && branches[0] != branches[1] {
         return branches;
     }
     let apart = |one: &Session, other: &Session| set_apart(one.record(), other.record(), one.run());

@@ -40,7 +40,7 @@ impl Session {
         if record.script == self.record().script {
             return Ok((at, None));
         }
-        record.expect.clear();
+        record.forget_claims();
         let change = self.record_change();
         let before = (self.run().now(), self.run().step());
         self.branches.current_mut().take(record.into())?;
