@@ -31,6 +31,23 @@ pub const ALL_CHAPTERS: &[(&str, &[&str])] = &[
 pub const FOR_BEGINNERS: [&str; 6] =
     ["what-is-a-distributed-system", "first-cut", "elections", "replication", "cap", "quorums"];
 
+/// The scenarios whose pictures open the gallery, chosen across the subjects.
+#[doc(hidden)]
+pub const FEATURED: [&str; 12] = [
+    "register/ap-last-writer-wins",
+    "quorum-replication/stale-read",
+    "raft/minority-leader",
+    "raft/leader-region-dies",
+    "script/two-phase-commit",
+    "script/paxos-duel",
+    "pbft/lying-primary",
+    "script/chord",
+    "script/rumor",
+    "script/blockchain-fork",
+    "services/retry-storm",
+    "services/shop",
+];
+
 /// The title of the chapter that a topic belongs to.
 pub fn chapter(topic: &str) -> Option<&'static str> {
     ALL_CHAPTERS.iter().find(|(_, topics)| topics.contains(&topic)).map(|(title, _)| *title)

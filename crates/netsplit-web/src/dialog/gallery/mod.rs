@@ -1,10 +1,11 @@
-//! Choosing a lesson or a scenario from the table of contents, or by searching.
+//! Choosing a lesson or a scenario from the pictures, from the table of contents, or by searching.
 
 mod card;
 mod contents;
 mod course;
 mod entry;
 mod exercises;
+mod featured;
 mod own;
 mod scene;
 mod search;
@@ -121,6 +122,7 @@ impl Component for Gallery {
                         { self.results(ctx, &found) }
                     } else {
                         { own::sections(app) }
+                        { featured::section(app) }
                         <CourseSection app={app.clone()} />
                         { contents::contents(app, &ctx.link().callback(|title| GalleryMsg::Chapter(Some(title)))) }
                         { exercises::section(app) }

@@ -1,0 +1,42 @@
+//! The gallery's first screen: a dozen scenarios as pictures.
+
+use netsplit_scenarios::gallery::course::FEATURED;
+use netsplit_words::say;
+use yew::prelude::{Html, html};
+
+use super::entry::Entry;
+use crate::state::msg::{Msg, Origin};
+use crate::state::stage_contract::AppHandle;
+
+pub(super) fn section(app: &AppHandle) -> Html {
+    html! {
+        <section class="topic">
+            <h3>{ say!("Watch one of these") }</h3>
+            <ul class="featured">{ for FEATURED.into_iter().filter_map(Entry::of).map(|entry| card(app, entry)) }</ul>
+        </section>
+    }
+}
+
+fn card(app: &AppHandle, entry: Entry) -> Html {
+    html! {
+        <li key={entry.key()}>
+            <button type="button" class="card" title={entry.sentence()} onclick={app.sends(Msg::Open(entry.fragment(), Origin::Inside))}>
+                <span class="card-picture" data-picture={entry.key()} aria-hidden="true" translate="no"></span>
+                <span class="card-title">{ entry.title() }</span>
+            </button>
+        </li>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use super::{Entry, FEATURED};
+
+    #[test]
+    fn the_featured_scenarios_exist_and_span_the_chapters() {
+        let chapters = BTreeSet::from_iter(FEATURED.map(|path| Entry::of(path).expect(path).chapter()));
+        assert!(chapters.len() >= 7, "{chapters:?}");
+    }
+}
