@@ -238,6 +238,11 @@ pub trait Run {
     fn is_lie(&self, _id: MessageId) -> bool {
         false
     }
+    /// A few letters that tell an in-flight message from the others of its kind.
+    #[doc(hidden)]
+    fn message_label(&self, _id: MessageId) -> Option<String> {
+        None
+    }
     /// The active walls and the links that each one cuts.
     fn walls(&self) -> Vec<(WallId, BTreeSet<Link>)>;
     /// Whether any wall cuts the link.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_sim::describe::state_facts::OnlyValue;
 use netsplit_sim::describe::state_facts::{EntryKind, SideFacts};
 use netsplit_sim::describe::{Field, shown_key, shown_number, shown_value};
 use netsplit_sim::history::{Function, OpRow, Operation, Value};
@@ -91,4 +92,9 @@ pub(crate) fn fields_named(run: &dyn Run, server: NodeId, names: &[&str]) -> Vec
     let role = ("role", run.about().roles[usize::from(view.role)].name.to_owned());
     let fields = view.fields.into_iter().map(|field| (field.name, field.value));
     [role].into_iter().chain(fields).filter(|(name, _)| names.contains(name)).collect()
+}
+
+/// A key with its value as the tables show it, where siblings are written `A | B`.
+pub(crate) fn only_value(key: String, value: &str) -> OnlyValue {
+    OnlyValue { key, versions: value.split(" | ").map(str::to_owned).collect() }
 }

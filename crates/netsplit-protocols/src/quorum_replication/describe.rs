@@ -56,10 +56,14 @@ macro_rules! describe {
                 _id: NodeId,
                 server: Option<&Server>,
                 disk: &Self::Disk,
-                _view: &NodeView,
+                view: &NodeView,
             ) -> ServerFacts {
                 let kept = server.map(|server| views::server::kept(Self::config(config), server, disk));
-                ServerFacts { only_value: kept.and_then(views::server::only_value), ..ServerFacts::default() }
+                ServerFacts {
+                    only_value: kept.and_then(views::server::only_value),
+                    has_evident_role: view.role == super::about::role::REPLICA,
+                    ..ServerFacts::default()
+                }
             }
 
             fn role(_config: &Self::Config, server: Option<&Server>) -> u16 {

@@ -67,9 +67,10 @@ impl Describe for Register {
         _: NodeId,
         up: Option<&Server>,
         disk: &Self::Disk,
-        _: &NodeView,
+        view: &NodeView,
     ) -> ServerFacts {
         ServerFacts {
+            has_evident_role: view.role == super::about::role::REPLICA,
             brief_badge: views::server::brief_badge(config, disk),
             only_value: up.and_then(|_| views::server::only_value(disk)),
             ..ServerFacts::default()

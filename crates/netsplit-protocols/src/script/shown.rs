@@ -6,6 +6,7 @@ use std::rc::Rc;
 use netsplit_script::Data;
 use netsplit_script::mistake::place_in;
 use netsplit_sim::describe::display::{Annotations, Presentation};
+use netsplit_sim::describe::state_facts::{ServerFacts, SideFacts, SideWords};
 use netsplit_sim::describe::{Field, LogCell, LogPanel, Panel, TablePanel};
 use netsplit_sim::note;
 use netsplit_sim::run::Run;
@@ -20,6 +21,10 @@ use crate::kit::prelude::*;
 
 /// The field that holds a server's role.
 const ROLE: &str = "role";
+/// The field that is shown beside a server, if it is not its badge.
+const ROUND: &str = "round";
+/// Maximum number of characters of a message's field that is drawn on it.
+const LABEL: usize = 4;
 /// The field that holds the reason why a server has stopped.
 const MISTAKE: &str = "mistake";
 /// Maximum length of a field's value. Longer values are shown only in a panel.
@@ -102,6 +107,19 @@ impl Describe for Scripted {
         }
     }
 
+    fn server_facts(
+        _: &Config,
+        id: NodeId,
+        _: Option<&Machine>,
+        _: &Self::Disk,
+        view: &NodeView,
+    ) -> ServerFacts {
+        let round = view.fields.iter().find(|field| field.name == ROUND);
+        let progress =
+            round.map(|field| format!("{ROUND} {}", field.value)).filter(|text| *text != view.badge);
+        ServerFacts { progress, ..ServerFacts::of_view(id, view) }
+    }
+
     fn role(config: &Config, server: Option<&Machine>) -> u16 {
         let names = &config.script.names().roles;
         // A crashed server is drawn as crashed regardless of its role.
@@ -127,6 +145,19 @@ impl Describe for Scripted {
         let count = members.iter().filter(|id| !id.is_client()).count();
         let servers = usize::from(topology.servers);
         SideView { text: say!("{count} of {servers} servers", count, servers), able: 2 * count > servers }
+    }
+
+    /// A script does not say whether a majority matters to it.
+    fn side_facts(world: &World<Self>, members: &BTreeSet<NodeId>) -> SideFacts {
+        let SideView { text, able } = Self::side(world.config(), world.topology(), members);
+        SideFacts { words: SideWords::Size(text), able }
+    }
+
+    fn message_label(message: &Message) -> Option<String> {
+        let Message::Own(_, name, body) = message else { return None };
+        let short =
+            |field| Some(body.get(field)?.to_string()).filter(|it| (1..=LABEL).contains(&it.chars().count()));
+        short("text").or_else(|| Some(format!("{} {}", name.0, short("vote")?)))
     }
 
     fn message(message: &Message) -> MessageView {

@@ -45,11 +45,10 @@ pub fn server_facts(id: NodeId, view: &NodeView) -> ServerFacts {
     let cells = view.logs().filter(|log| log.list_name().is_none()).flat_map(|log| &log.entries);
     ServerFacts {
         round: Some(Digest::of_bytes(view.badge.as_bytes()).0),
-        epoch: None,
         brief_badge: brief_badge(&view.badge),
-        only_value: None,
         entries: cells.filter_map(|cell| Some((cell.index, entry_kind(&cell.label)?))).collect(),
         positions: view.logs().flat_map(LogPanel::positions).map(|mark| position(id, mark)).collect(),
+        ..ServerFacts::default()
     }
 }
 

@@ -433,7 +433,7 @@ pub trait Describe: Protocol {
         _disk: &Self::Disk,
         view: &NodeView,
     ) -> ServerFacts {
-        conventions::server_facts(id, view)
+        ServerFacts::of_view(id, view)
     }
     /// The index of a server's role in [`About::roles`]. `server` is `None` while it is crashed.
     fn role(config: &Self::Config, server: Option<&Self::Server>) -> u16;
@@ -449,6 +449,11 @@ pub trait Describe: Protocol {
     #[doc(hidden)]
     fn is_lie(_world: &World<Self>, _id: MessageId) -> bool {
         false
+    }
+    /// A few letters that tell a message from the others of its kind, to be drawn on it.
+    #[doc(hidden)]
+    fn message_label(_message: &Self::Message) -> Option<String> {
+        None
     }
     /// Describes what these servers can do without the others.
     fn side(config: &Self::Config, topology: Topology, members: &BTreeSet<NodeId>) -> SideView;

@@ -15,15 +15,40 @@ pub struct ServerFacts {
     pub epoch: Option<u64>,
     /// A shorter badge, for where the whole one does not fit.
     pub brief_badge: Option<String>,
-    /// `x=A`, if the server is running and that says all that it stores.
-    pub only_value: Option<String>,
+    /// Set if the server is running, and this says all that it stores.
+    pub only_value: Option<OnlyValue>,
+    /// Whether its role goes without saying, like that of a replica in a replicated store.
+    pub has_evident_role: bool,
+    /// What it is in the middle of, for beside its outline: `2 votes`, `round 3`.
+    pub progress: Option<String>,
     /// The log entries of the view that are not writes, by index.
     pub entries: Vec<(u64, EntryKind)>,
     /// The log positions that it keeps track of.
     pub positions: Vec<LogPosition>,
 }
 
+/// The one key of a store, and what it holds.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OnlyValue {
+    /// `x`.
+    pub key: String,
+    /// `A`, or several siblings.
+    pub versions: Vec<String>,
+}
+
+impl OnlyValue {
+    /// `x=A|B`.
+    pub fn text(&self) -> String {
+        format!("{}={}", self.key, self.versions.join("|"))
+    }
+}
+
 impl ServerFacts {
+    /// The facts that the texts of a view suggest.
+    pub fn of_view(id: NodeId, view: &NodeView) -> Self {
+        crate::compat::conventions::server_facts(id, view)
+    }
+
     /// The facts of a server that marks only its own log. `kind` is asked about each index that the view shows.
     pub fn of_log(id: NodeId, view: &NodeView, kind: impl Fn(u64) -> Option<EntryKind>) -> Self {
         let cells = view.logs().flat_map(|log| &log.entries);
@@ -87,6 +112,8 @@ pub enum SideWords {
     Two(String, String),
     /// A label that cannot be divided.
     One(String),
+    /// `63 of 100 servers`, where that says nothing about what the side can do.
+    Size(String),
 }
 
 impl SideFacts {
@@ -100,7 +127,7 @@ impl SideFacts {
         match &self.words {
             SideWords::Counted(share, ability) => vec![format!("{share}:"), ability.clone()],
             SideWords::Two(first, second) => vec![format!("{first},"), second.clone()],
-            SideWords::One(text) => vec![text.clone()],
+            SideWords::One(text) | SideWords::Size(text) => vec![text.clone()],
         }
     }
 

@@ -312,6 +312,10 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
         self.world().message(id).map(P::message)
     }
 
+    fn message_label(&self, id: MessageId) -> Option<String> {
+        P::message_label(self.world().message(id)?)
+    }
+
     fn is_lie(&self, id: MessageId) -> bool {
         P::is_lie(self.world(), id)
     }

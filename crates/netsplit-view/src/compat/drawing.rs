@@ -51,7 +51,7 @@ pub fn store(picture: &StorePicture, top: f64, cell: f64) -> Content {
 #[deprecated(note = "`picture` draws a whole stage")]
 pub fn side(side: &SideText, at: Point, board: &Board) -> Box<Element> {
     let lines = side_lines(&super::stage::side_label(side).facts, board);
-    placed_side(&PlacedSide { lines, able: side.able, centre: at })
+    placed_side(&PlacedSide { lines, able: Some(side.able), centre: at })
 }
 
 /// The client's last operation and its status, in one line below it. The label is kept inside the board.

@@ -97,7 +97,7 @@ impl StageContent {
         selected: Option<NodeId>,
     ) -> Self {
         let (mut picture, mut facts) = stage::stage_with_facts(run, scene);
-        let log_table = show_logs(run, scene, table, &mut picture, &mut facts);
+        let log_table = show_logs(run, scenario, scene, table, &mut picture, &mut facts);
         let overlap = Overlap::of(run, scenario);
         overlap.label(&mut picture);
         let (lines, annotations) = display::drawing(run, scene, board, selected)
@@ -175,6 +175,7 @@ impl StageContent {
 /// Returns the table of logs. Where it has no room, each server gets its row instead, which then has no gap.
 fn show_logs(
     run: &dyn Run,
+    scenario: &Scenario,
     scene: &Scene,
     table: Option<Area>,
     picture: &mut StagePicture,
@@ -187,7 +188,8 @@ fn show_logs(
     let logs = Logs::latest(
         run,
         table.as_ref().map_or(sizes.cells.clamp(1, logs::MOST_WITHOUT_GAP), log_table::columns),
-    );
+    )
+    .foretelling(scenario.flaws.is_empty());
     logs.annotate(&mut picture.nodes, facts, sizes, table.is_some());
     let cut_off =
         picture.sides.iter().filter(|side| !side.able).flat_map(|side| side.members.iter().copied());

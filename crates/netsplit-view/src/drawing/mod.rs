@@ -17,6 +17,7 @@ pub mod node;
 pub mod plot;
 pub mod region;
 pub mod store;
+mod value;
 pub mod wall;
 mod words;
 

@@ -11,7 +11,7 @@ use crate::stage::node_picture::{NodeFacts, NodePicture, has_small_name};
 use crate::svg::outline::{self, BODY};
 use crate::svg::path_data as svg;
 
-use super::{Content, Element};
+use super::{Content, Element, value};
 use crate::svg::element::element;
 
 #[expect(deprecated)]
@@ -37,8 +37,12 @@ pub fn outline_and_name(picture: &NodePicture, facts: &NodeFacts, sizes: &Sizes)
         "d" = outline::of(picture.role.shape),
         "transform" = ["scale(", &scale, "e-3)"].concat(),
     );
-    let y = line_baseline(0, captions(picture, facts, sizes).count(), sizes);
-    let small = has_small_name(&picture.name, sizes.node).then_some("is-small");
+    let (y, small) = if facts.value.is_some() {
+        (value::name_baseline(sizes.node), Some("is-minor"))
+    } else {
+        let y = line_baseline(0, captions(picture, facts, sizes).count(), sizes);
+        (y, has_small_name(&picture.name, sizes.node).then_some("is-small"))
+    };
     let name = element!("text", "class" = [Some("node-name"), small], "y" = y);
     vec![body.into(), name.words(picture.name.clone()).into()]
 }
@@ -78,9 +82,7 @@ pub fn surroundings(
     let reach = (sizes.node * 0.98).max(if sizes.is_tight() { 0.0 } else { 14.0 });
     let scale = if sizes.is_tight() { " scale(.6)" } else { "" };
     let at = |x: f64, y: f64| svg::translate(Point::new(x * reach, y * reach)) + scale;
-    let has_letter = picture.status != Status::Crashed
-        && !sizes.is_tight()
-        && facts.role_word(picture, sizes.node).is_none();
+    let has_letter = !sizes.is_tight() && facts.has_letter(picture, sizes.node);
     vec![
         picture.timer.map(|_| element!("circle", "class" = "node-ring", "r" = sizes.arc)).into(),
         picture.timer.map(|_| timer(picture, sizes.arc, left)).into(),
@@ -114,6 +116,9 @@ fn timer(picture: &NodePicture, radius: f64, left: f64) -> Box<Element> {
 }
 
 fn badges(picture: &NodePicture, facts: &NodeFacts, sizes: &Sizes) -> Content {
+    if let Some(held) = &facts.value {
+        return value::value_and_role(held, facts.role_word(picture, sizes.node), sizes.node);
+    }
     let (count, large) =
         (captions(picture, facts, sizes).count(), (sizes.node >= 40.0).then_some("is-large"));
     let line = |(line, words): (usize, &str)| {

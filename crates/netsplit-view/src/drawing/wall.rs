@@ -49,11 +49,15 @@ pub fn arrows(lines: &WallLines) -> Vec<Content> {
 
 /// A label that describes what one side can still do.
 pub(crate) fn placed_side(PlacedSide { lines, able, centre }: &PlacedSide) -> Box<Element> {
-    let unable = if *able { None } else { Some("is-unable") };
+    let class = match able {
+        Some(true) => None,
+        Some(false) => Some("is-unable"),
+        None => Some("is-neutral"),
+    };
     // The middle of a line of text is above its baseline.
     let first = centre.y + 4.5 - LINE * (lines.len() - 1) as f64 / 2.0;
     let lines = Vec::from_iter(lines.iter().map(String::as_str));
-    words([Some("stage-side"), unable], Point::new(centre.x, first), &lines)
+    words([Some("stage-side"), class], Point::new(centre.x, first), &lines)
 }
 
 /// The labels of all sides that have found a place.

@@ -10,7 +10,7 @@ use netsplit_words::say;
 
 use super::layout::Layout;
 use super::wall;
-use crate::format::names;
+use crate::format;
 use crate::geometry::{self, MIDDLE, Point};
 
 /// The result of assigning nodes to groups.
@@ -154,6 +154,20 @@ pub fn words(cuts: &BTreeSet<Link>, topology: Topology) -> String {
         return say!("nothing").to_owned();
     }
     one_way_words(cuts).or_else(|| two_way_words(cuts, topology)).unwrap_or_else(|| link_words(cuts))
+}
+
+/// The names of a group. Nobody reads a long list of them, so many servers are counted instead.
+fn names(group: impl IntoIterator<Item = NodeId>) -> String {
+    const MOST: usize = 12;
+    let (clients, servers): (Vec<NodeId>, Vec<NodeId>) = group.into_iter().partition(|id| id.is_client());
+    let count = servers.len();
+    let mut parts = [
+        if count > MOST { say!("{count} servers", count) } else { format::names(servers) },
+        format::names(clients),
+    ]
+    .to_vec();
+    parts.retain(|part| !part.is_empty());
+    parts.join(", ")
 }
 
 /// `n1, n2 | n3, n4, n5` if every link between different parts is cut both ways, and nothing else.

@@ -1,12 +1,16 @@
 //! Colours the replicas of a single key by the value that they hold. The value is also written in each.
 
-use netsplit_sim::history::{Function, Operation, Value};
+use netsplit_sim::history::{Function, Moment, OpRow, Operation, Outcome, Value};
 use netsplit_sim::id::NodeId;
+use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::{Run, Status};
 
 const CLASSES: [&str; 4] = ["holds-a", "holds-b", "holds-c", "holds-d"];
 /// A store whose latest operations use several keys has no single value, and listing its contents may be slow.
 const LOOKED_AT: usize = 16;
+
+/// Colours are worked out over the last two blocks of this many operations, which bounds the cost of a frame.
+const BLOCK: usize = 1_024;
 
 /// The colour of each running replica that holds a value.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -28,19 +32,29 @@ impl HeldValues {
         let replicas = replicas.iter().flat_map(|keys| keys.values()).flatten();
         let running = replicas.filter(|(id, _)| run.status(**id) == Status::Up);
         let replicas: Vec<_> = running.map(|(id, held)| (*id, held.as_slice())).collect();
-        Self::coloured(&replicas, run.history().iter().rev().map(|row| row.operation))
+        if replicas.is_empty() {
+            return Self::default();
+        }
+        let writes = coloured_writes(run);
+        let wanted =
+            |value| Some(writes.iter().rfind(|it| it.row.operation.value == Value::Number(value))?.colour);
+        Self::coloured(&replicas, run.history().iter().rev().map(|row| row.operation), &wanted)
     }
 
     /// The oldest value chooses its colour first. If a newer value could take that colour, a replica that is cut off
     /// would seem to have received a write.
-    fn coloured(replicas: &[(NodeId, &[i64])], newest_first: impl Iterator<Item = Operation>) -> Self {
+    fn coloured(
+        replicas: &[(NodeId, &[i64])],
+        newest_first: impl Iterator<Item = Operation>,
+        wanted: &dyn Fn(i64) -> Option<usize>,
+    ) -> Self {
         let (mut all, mut taken) = (Self::default(), [false; CLASSES.len()]);
         for held in oldest_first(replicas.iter().map(|(_, held)| *held), newest_first) {
             let Some(last) = held.last() else { continue };
             all.has_siblings |= held.len() > 1;
             // A value keeps its colour unless another has taken it. A fifth value gets none.
-            let mut slots =
-                (0..CLASSES.len()).map(|shift| (usize::from(*last as u8) + shift) % CLASSES.len());
+            let own = wanted(*last).unwrap_or(usize::from(*last as u8));
+            let mut slots = (0..CLASSES.len()).map(|shift| (own + shift) % CLASSES.len());
             let Some(slot) = slots.find(|slot| !taken[*slot]) else { continue };
             taken[slot] = true;
             let holders = replicas.iter().filter(|(_, values)| *values == held);
@@ -53,6 +67,54 @@ impl HeldValues {
     pub fn class(&self, id: NodeId) -> Option<&'static str> {
         self.classes.iter().find(|(server, _)| *server == id).map(|(_, class)| *class)
     }
+}
+
+/// A write with the colour of its value.
+struct ColouredWrite<'run> {
+    row: &'run OpRow,
+    colour: usize,
+}
+
+/// The latest writes, each with the colour that it got when it was made. That depends only on what came before, so it
+/// never changes.
+fn coloured_writes(run: &dyn Run) -> Vec<ColouredWrite<'_>> {
+    let rows = &run.history()[(run.history().len() / BLOCK).saturating_sub(1) * BLOCK..];
+    let is_fault = |what: &Intervention| matches!(what, Intervention::SetWall(..) | Intervention::Crash(..));
+    let mut faults = run.script()[..run.applied()].iter().filter(|it| is_fault(&it.what)).peekable();
+    let (mut writes, mut before_fault) = (Vec::<ColouredWrite<'_>>::new(), 0);
+    for row in rows.iter().filter(|row| row.operation.function == Function::Write) {
+        while faults.next_if(|fault| fault.at < row.invoked.time).is_some() {
+            before_fault = writes.len();
+        }
+        let next = writes.last().map_or(0, |write| write.colour + 1);
+        let mut free = Vec::from_iter((0..CLASSES.len()).map(|shift| (next + shift) % CLASSES.len()));
+        let stranded = writes[..before_fault].iter().rev().take(2).map(|write| write.colour);
+        for taken in likely_held(&writes, row.invoked).into_iter().chain(stranded) {
+            if free.len() > 1 {
+                free.retain(|colour| *colour != taken);
+            }
+        }
+        writes.push(ColouredWrite { row, colour: free[0] });
+    }
+    writes
+}
+
+/// The colours of the values that replicas probably hold at this moment, the latest first: for each client, those back
+/// to a write that has had time to spread.
+fn likely_held(writes: &[ColouredWrite<'_>], now: Moment) -> Vec<usize> {
+    let (mut colours, mut settled) = (Vec::new(), Vec::new());
+    for ColouredWrite { row, colour } in writes.iter().rev().take(LOOKED_AT) {
+        match row.returned_by(now.step) {
+            _ if settled.contains(&row.client) => continue,
+            Some((_, Outcome::Fail | Outcome::Info)) => continue,
+            Some((end, _)) if now.time.since(end.time) > end.time.since(row.invoked.time) => {
+                settled.push(row.client)
+            }
+            _ => {}
+        }
+        colours.push(*colour);
+    }
+    colours
 }
 
 /// Orders the distinct contents of replicas by their latest writes. Where that does not decide, as for counters and
@@ -90,7 +152,7 @@ mod tests {
         let (fresh, stale) = (NodeId::server(0), NodeId::server(1));
         let colours = |value| {
             let newest_first = [Operation::read(0), Operation::write(0, value), Operation::write(0, 6)];
-            HeldValues::coloured(&[(fresh, &[value]), (stale, &[6])], newest_first.into_iter())
+            HeldValues::coloured(&[(fresh, &[value]), (stale, &[6])], newest_first.into_iter(), &|_| None)
         };
         let before = colours(6).class(stale).expect("it holds a value");
         for value in (-3..6).chain(7..15) {
@@ -104,7 +166,8 @@ mod tests {
         let (changed, same) = (NodeId::server(0), NodeId::server(1));
         for writes in [[5, 101], [101, 5]] {
             let writes = writes.map(|value| Operation::write(0, value));
-            let colours = |held| HeldValues::coloured(&[(changed, held), (same, &[5])], writes.into_iter());
+            let colours =
+                |held| HeldValues::coloured(&[(changed, held), (same, &[5])], writes.into_iter(), &|_| None);
             let (before, after) = (colours(&[5]), colours(&[5, 101]));
             assert_eq!(after.class(same), before.class(same));
             assert_ne!(after.class(changed), before.class(changed));

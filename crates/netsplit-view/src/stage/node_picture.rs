@@ -1,6 +1,6 @@
 //! The view model of a server or client on the stage.
 
-use netsplit_sim::describe::state_facts::ServerFacts;
+use netsplit_sim::describe::state_facts::{OnlyValue, ServerFacts};
 use netsplit_sim::describe::{LogCell, LogPanel, NodeView, Panel, Role, Shape, Tone, Window};
 use netsplit_sim::history::OpRow;
 use netsplit_sim::id::{NodeId, Step};
@@ -59,6 +59,11 @@ pub struct NodeFacts {
     pub(crate) epoch: Option<u64>,
     /// `old leader`, if somebody else has led since.
     pub(crate) old_role: Option<String>,
+    /// The value that stands inside its outline, in place of its badge.
+    pub(crate) value: Option<OnlyValue>,
+    pub(crate) has_evident_role: bool,
+    /// `2 votes`.
+    pub(crate) progress: Option<String>,
 }
 
 impl NodeFacts {
@@ -77,7 +82,12 @@ impl NodeFacts {
     pub fn role_word<'a>(&'a self, node: &'a NodePicture, radius: f64) -> Option<&'a str> {
         let word = self.role(node);
         let fits = radius >= 27.0 && word.chars().count() as f64 * CAPTION_LETTER <= radius * 1.9;
-        (fits && node.status != Status::Crashed && !self.is_liar).then_some(word)
+        (fits && node.status != Status::Crashed && !self.is_liar && !self.has_evident_role).then_some(word)
+    }
+
+    /// Whether its role is shown as a letter.
+    pub fn has_letter(&self, node: &NodePicture, radius: f64) -> bool {
+        node.status != Status::Crashed && !self.has_evident_role && self.role_word(node, radius).is_none()
     }
 
     /// Its role as an observer calls it.
@@ -150,6 +160,17 @@ pub enum StorePicture {
     },
 }
 
+impl StorePicture {
+    /// The same with a row on top. A strip of cells has no room for one.
+    pub(crate) fn below(self, row: Option<String>) -> Self {
+        match (self, row) {
+            (Self::Nothing, Some(row)) => Self::Rows { rows: vec![row], more: 0 },
+            (Self::Rows { rows, more }, Some(row)) => Self::Rows { rows: [vec![row], rows].concat(), more },
+            (store, _) => store,
+        }
+    }
+}
+
 /// A log entry.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CellPicture {
@@ -220,9 +241,16 @@ pub(super) fn node_with_facts(run: &dyn Run, scene: &Scene, id: NodeId) -> (Node
     // A single value stands inside the outline, where no wall can run through it.
     let has_room = !id.is_client() && status == Status::Up && sizes.node >= LEAST_WITH_CAPTION;
     let facts = if id.is_client() { ServerFacts::default() } else { run.server_facts(id, &view) };
-    let (badge, brief_badge, store) = match facts.only_value.clone().filter(|_| has_room) {
-        Some(value) => (value, None, StorePicture::Nothing),
-        None => (view.badge.clone(), facts.brief_badge.clone(), store(&view, sizes)),
+    let value = facts.only_value.clone().filter(|_| has_room);
+    let progress = facts.progress.clone().filter(|_| has_room);
+    let (badge, brief_badge, store) = match &value {
+        Some(value) => (value.text(), None, StorePicture::Nothing),
+        None => {
+            // A script's label stands in place of its list.
+            let has_label = run.presentation().is_some_and(|it| it.has_labels);
+            let store = if has_label { StorePicture::Nothing } else { store(&view, sizes) };
+            (view.badge.clone(), facts.brief_badge.clone(), store.below(progress.clone()))
+        }
     };
     let entries = match (&store, view.panels.first()) {
         (StorePicture::Log { cells, .. }, Some(Panel::Log(log))) => log.entries
@@ -246,7 +274,19 @@ pub(super) fn node_with_facts(run: &dyn Run, scene: &Scene, id: NodeId) -> (Node
         store,
     };
     let is_liar = run.facts().is_liar(view.role);
-    (picture, NodeFacts { is_liar, brief_badge, entries, epoch: facts.epoch, old_role: None })
+    (
+        picture,
+        NodeFacts {
+            is_liar,
+            brief_badge,
+            entries,
+            epoch: facts.epoch,
+            old_role: None,
+            value,
+            has_evident_role: facts.has_evident_role,
+            progress,
+        },
+    )
 }
 
 /// The role of a participant.
@@ -327,7 +367,7 @@ fn store(view: &NodeView, sizes: Sizes) -> StorePicture {
 /// A server's data as one row with its name, for where it cannot stand beside the server. The longest form comes first.
 pub(super) fn named_rows(run: &dyn Run, node: &NodePicture) -> Vec<String> {
     let view = run.node_in(node.id, Window { width: 12, ..Window::END });
-    if run.server_facts(node.id, &view).only_value.is_some_and(|value| value == node.badge) {
+    if run.server_facts(node.id, &view).only_value.is_some_and(|value| value.text() == node.badge) {
         return Vec::new();
     }
     let row = |items: &[String], before: &str, after: &str| {
@@ -362,6 +402,12 @@ pub(crate) const ROW_LETTER: f64 = 7.3;
 fn list_row(list: &LogPanel, letters: usize) -> Option<String> {
     let name = list.list_name().filter(|_| list.last > 0)?;
     let items: Vec<&str> = list.entries.iter().map(|item| item.title.as_str()).collect();
+    // Without the brackets, `votes: 0` would read as a count.
+    if let ([item], 1) = (&items[..], list.last)
+        && item.parse::<i64>().is_ok()
+    {
+        return Some(format!("{name}: [{item}]")).filter(|row| row.chars().count() <= letters);
+    }
     // An item takes at least a letter and a space.
     let tails = (1..=items.len().min(letters / 2)).rev().map(|count| {
         let earlier = if (count as u64) < list.last { "… " } else { "" };

@@ -15,13 +15,16 @@ const LOOKED_AHEAD: usize = 60;
 
 /// Whether a read has returned a version that had been replaced.
 pub(super) fn is_stale(run: &dyn Run, read: &OpRow) -> bool {
-    let Some((end, outcome)) = read.returned_by(run.step()).filter(|_| read.operation.is_read()) else {
-        return false;
-    };
+    missed_write(run, read).is_some()
+}
+
+/// The latest write that had replaced the version that a read has returned.
+fn missed_write<'run>(run: &'run dyn Run, read: &OpRow) -> Option<&'run OpRow> {
+    let (end, outcome) = read.returned_by(run.step()).filter(|_| read.operation.is_read())?;
     let is_empty = match &outcome {
         Outcome::Ok(value) => *value == Value::Absent,
         Outcome::Many(siblings) => siblings.is_empty(),
-        Outcome::Fail | Outcome::Info => return false,
+        Outcome::Fail | Outcome::Info => return None,
     };
     let earlier = &run.history()[..run.history().partition_point(|row| row.invoked.time <= end.time)];
     let of_key = earlier.iter().rev().take(LOOKED_BACK).filter(|row| row.operation.key == read.operation.key);
@@ -30,9 +33,19 @@ pub(super) fn is_stale(run: &dyn Run, read: &OpRow) -> bool {
         (seen, written) => *seen == Outcome::Ok(written),
     };
     let sources = of_key.clone().filter(is_returned).filter_map(|row| write(run, row));
-    ReadVersion::of(sources, is_empty, Time(end.time.0)).is_some_and(|version| {
-        let mut writes = of_key.filter_map(|row| write(run, row));
-        writes.any(|write| version.is_replaced_by(write, Time(read.invoked.time.0)))
+    let version = ReadVersion::of(sources, is_empty, Time(end.time.0))?;
+    let replaces = |write| version.is_replaced_by(write, Time(read.invoked.time.0));
+    of_key.into_iter().find(|row| write(run, row).is_some_and(replaces))
+}
+
+/// The latest stale read that the fault schedule has asked for, and the write that it has missed.
+pub(crate) fn latest_by_hand(run: &dyn Run) -> Option<(&OpRow, &OpRow)> {
+    run.script()[..run.applied()].iter().rev().find_map(|entry| {
+        let Intervention::Request { client, operation, .. } = entry.what else { return None };
+        let since = &run.history()[run.history().partition_point(|row| row.invoked.time < entry.at)..];
+        let read =
+            since.iter().take(LOOKED_AHEAD).find(|row| (row.client, row.operation) == (client, operation))?;
+        Some((read, missed_write(run, read)?))
     })
 }
 

@@ -124,7 +124,12 @@ fn drawn(run: &dyn Run, scene: &Scene, id: WallId, cuts: &BTreeSet<Link>, sketch
         id,
         closed: wall::is_closed(sketch),
         handles: wall::handles(sketch),
-        label: if sketch.one_way { say!("wall, one way") } else { say!("wall, both ways") }.to_owned(),
+        label: match (cuts.is_empty(), sketch.one_way) {
+            (true, _) => say!("this wall cuts nothing"),
+            (false, true) => say!("wall, one way"),
+            (false, false) => say!("wall, both ways"),
+        }
+        .to_owned(),
         label_at: label_place(sketch),
         stops: sketch.one_way.then(|| stops(sketch, &straight)),
         name: wall::name(cuts, run.topology()),

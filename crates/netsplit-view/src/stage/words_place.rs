@@ -62,7 +62,7 @@ impl Area {
     }
 
     /// Whether a wall along this line would run through the area or graze it.
-    pub(super) fn touches_wall(&self, line: &[Point]) -> bool {
+    pub(crate) fn touches_wall(&self, line: &[Point]) -> bool {
         self.with_margin(Point::new(BESIDE_WALL, BESIDE_WALL)).is_crossed(line)
     }
 
@@ -112,7 +112,8 @@ pub struct WordsPlace<'board> {
 #[derive(Clone, Debug)]
 pub(crate) struct PlacedSide {
     pub(crate) lines: Vec<String>,
-    pub(crate) able: bool,
+    /// `None` if the label does not say.
+    pub(crate) able: Option<bool>,
     pub(crate) centre: Point,
 }
 
@@ -156,7 +157,8 @@ impl<'board> WordsPlace<'board> {
             && !walls.iter().any(|wall| area.touches_wall(wall));
         if fits {
             self.taken.push(area);
-            self.side_labels.push(PlacedSide { lines, able: side.facts.able, centre: at });
+            let able = (!matches!(side.facts.words, SideWords::Size(_))).then_some(side.facts.able);
+            self.side_labels.push(PlacedSide { lines, able, centre: at });
         }
         fits.then_some(at)
     }

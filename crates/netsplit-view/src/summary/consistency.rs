@@ -5,7 +5,7 @@ use netsplit_checkers::verdict::{Consistency, Reason, Verdict, Why, Witness};
 use netsplit_checkers::words::{self, Names};
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::describe::Replicas;
-use netsplit_sim::history::{Function, Outcome as Ended};
+use netsplit_sim::history::{Function, Outcome as Ended, Value as Stored};
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
@@ -14,6 +14,7 @@ use crate::format;
 use crate::history::Account;
 use crate::history::claims::{self, Standing};
 use crate::history::coverage::Coverage;
+use crate::stage::stale_reads;
 
 /// How far the check of a client history has got.
 #[derive(Clone, Copy)]
@@ -45,7 +46,10 @@ pub(super) fn verdict(run: &dyn Run, HistoryCheck { what, search, stronger }: Hi
     let open =
         |status, detail: &str| Finding::new(what.name(), status, &format::capital(words::noun(what)), detail);
     let finding = match search {
-        Some((account, Standing::Known(Verdict::Violation(witness)))) => violation(account, what, witness),
+        Some((account, Standing::Known(Verdict::Violation(witness)))) => {
+            let finding = violation(account, what, witness);
+            Finding { detail: own_stale_read(run, what).unwrap_or(finding.detail), ..finding }
+        }
         _ if !is_tested && !is_partial => open(Status::Untested, say!("no read has been answered")),
         Some((account, Standing::Nothing | Standing::Checking)) => {
             open(Status::Pending, &words::checking(account, account.until))
@@ -72,6 +76,20 @@ pub(super) fn verdict(run: &dyn Run, HistoryCheck { what, search, stronger }: Hi
     let finding =
         weaker.and_then(|((account, _), stronger)| only_regular(account, what, stronger)).unwrap_or(finding);
     Finding { is_in_history: true, ..finding }
+}
+
+/// In a lab, the visitor's own stale read says more than an earlier automatic one.
+fn own_stale_read(run: &dyn Run, what: Consistency) -> Option<String> {
+    let forbids_it = matches!(what, Consistency::Linearizable(_) | Consistency::Regular(_));
+    run.extension().pacing.filter(|_| forbids_it)?;
+    let (read, missed) = stale_reads::latest_by_hand(run)?;
+    let (Ended::Ok(Stored::Number(value)), Stored::Number(new)) =
+        (read.returned_by(run.step())?.1, missed.operation.value)
+    else {
+        return None;
+    };
+    let [value, new] = [value, new].map(|number| format::shown_numbers(&[number]));
+    Some(say!("{client} read {value} after {new} was written", client = read.client, value, new))
 }
 
 /// A regular history that is not linearizable, unless that is merely because a read returned siblings.

@@ -1,10 +1,14 @@
 //! The markers on logs, and the lists of a script.
 
 use netsplit_scenarios::expect::field;
+use netsplit_scenarios::gallery;
+use netsplit_scenarios::open::open;
 use netsplit_sim::describe::Mark;
 use netsplit_sim::id::NodeId;
+use netsplit_sim::time::SimTime;
 use netsplit_view::panels::log_markers::{LogMarkers, MarkerKind};
 use netsplit_view::panels::log_table::{list_names, list_table};
+use netsplit_view::picture::{Options, Subject, What, svg};
 use netsplit_view::stage::node_picture::{StorePicture, node};
 
 use super::stories;
@@ -39,4 +43,17 @@ fn a_list_is_not_drawn_as_final_entries_but_documents_still_read_it_as_a_log() {
     assert_eq!(n1.store, StorePicture::Rows { rows: vec!["votes: 1 2".to_owned()], more: 0 });
     assert!(n1.accessible.ends_with("votes: 2 items"), "{}", n1.accessible);
     assert_eq!(["log.labels", "log.settled"].map(|name| field(&*story.run, n1.id, name)), ["1 2", "2"]);
+}
+
+#[test]
+fn nothing_is_crossed_out_where_a_flaw_lets_a_final_entry_be_lost() {
+    let crosses_out = |flaw: Option<&str>, millis| {
+        let mut record = gallery::find("raft/figure-8-committed").unwrap().record().unwrap();
+        record.scenario.flaws.extend(flaw.map(str::to_owned));
+        let mut run = open(&record).unwrap();
+        run.seek(SimTime::from_millis(millis)).unwrap();
+        let subject = Subject::new(&record, &*run);
+        svg(&subject, What::Stage, &Options::default()).contains("will be lost")
+    };
+    assert!(crosses_out(None, 1_545) && !crosses_out(Some("commit-old-terms"), 1_480));
 }

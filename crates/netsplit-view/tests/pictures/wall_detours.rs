@@ -46,10 +46,6 @@ fn no_wall_runs_through_a_node_of_the_gallery_at_any_size() {
             let scene =
                 fitted(&*run, Scene { layout: layout.clone(), sketches: Sketches::new(), size: board.size });
             let (layout, sizes) = (&scene.layout, scene.layout.sizes(board.size));
-            // Cards and crowds have no bends.
-            if layout.diagram().is_some() || sizes.is_tight() {
-                continue;
-            }
             let drawn = run.topology().everyone().filter(|id| layout.drawn_as(*id) == *id);
             let nodes = Vec::from_iter(drawn.map(|id| (id, board.to_px(layout.at(id)))));
             let stored = record.script.iter().filter_map(|entry| entry.sketch.clone());

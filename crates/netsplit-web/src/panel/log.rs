@@ -25,7 +25,10 @@ pub(crate) fn log(props: &DetailsProps) -> Html {
     if !names.is_empty() {
         return names.iter().map(|name| list(props, name)).collect();
     }
-    let logs = props.app.read(|model| Logs::window(model.session().run(), props.choices.log_from, width));
+    let logs = props.app.read(|model| {
+        let may_foretell = model.session().scenario().flaws.is_empty() && !model.keeps_verdict();
+        Logs::window(model.session().run(), props.choices.log_from, width).foretelling(may_foretell)
+    });
     if logs.rows.is_empty() {
         return store::store(props);
     }

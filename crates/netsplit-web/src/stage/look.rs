@@ -67,7 +67,7 @@ fn of_edit(
         Edit::Reshape { wall, .. } => Some(*wall),
     };
     let standing = lifted.and_then(|wall| scene.sketches.get(&wall));
-    let Some(sketch) = sketch_of(edit, board, standing) else {
+    let Some(sketch) = sketch_of(edit, board, &scene.layout, standing) else {
         return GesturePreview { lifted: None, ..GesturePreview::default() };
     };
     if off {

@@ -44,7 +44,9 @@ fn label(controller: &StageController, picture: &WallPicture, place: &mut WordsP
     let is_evident = !flips && !picture.stale && !picture.path.is_empty();
     let layout = controller.app.read(Model::layout);
     let is_coarse = layout.is_coarse;
-    let text = if is_evident || controller.board.is_low() || (is_coarse && layout.rows.is_narrow) {
+    let text = if picture.cuts == 0 {
+        picture.label.clone()
+    } else if is_evident || controller.board.is_low() || (is_coarse && layout.rows.is_narrow) {
         String::new()
     } else if picture.stale {
         say!("cut: {wall}", wall = picture.name)

@@ -31,6 +31,7 @@ use crate::browser::loading::{need, when_possible};
 use crate::browser::size::use_size;
 use crate::parts::{CHECKERS, CONTROLS};
 use crate::state::layout::Part;
+use crate::state::model::Model;
 use crate::state::msg::{Msg, Tool};
 use crate::state::stage_contract::{Redraw, StageProps};
 use netsplit_view::stage::board::Board;
@@ -163,14 +164,14 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
     // A crowd of servers is drawn like the members of a card.
     let is_small =
         shown.scene.layout.diagram().is_some() || shown.scene.layout.sizes(shown.scene.size).is_tight();
-    let layout = &props.layout;
+    let (layout, keeps_verdict) = (&props.layout, props.app.read(Model::keeps_verdict));
     let has_control = layout.shows(Part::Task) && !layout.has_control_in_transport;
     let verdicts = shown
         .summary
         .as_ref()
         .and_then(|summary| Some((CHECKERS.get().ok()?.verdicts)(summary, &props.app, props.side)));
     html! {
-        <div ref={controller.root.clone()} class={classes!("stage", shown.dim.blind.then_some("is-blind"))} data-tool={tool_name(props.tool)} onkeydown={on_key(controller)}
+        <div ref={controller.root.clone()} class={classes!("stage", shown.dim.blind.then_some("is-blind"), keeps_verdict.then_some("keeps-verdict"))} data-tool={tool_name(props.tool)} onkeydown={on_key(controller)}
             onfocusin={on_focus(controller)} oncontextmenu={on_menu(controller)}>
             if layout.shows(Part::Verdicts) { { head(props, &shown.sentence, shown.papers, verdicts) } }
             <svg class={classes!("stage-svg", is_small.then_some("has-graph"))} role="group" aria-label={label}>

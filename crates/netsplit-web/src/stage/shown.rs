@@ -6,7 +6,7 @@ use std::rc::Rc;
 use netsplit_sim::describe::Paper;
 use netsplit_sim::history::{Moment, OpRow};
 use netsplit_sim::id::NodeId;
-use netsplit_sim::run::{Run, Status};
+use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 use netsplit_view::drawing::layers::StageContent;
 use netsplit_view::geometry::Point;
@@ -87,9 +87,8 @@ impl StageSnapshot {
             (lessons.show_all_data)(&mut content, run, &scene, board);
         }
         let radius = scene.layout.sizes(scene.size).node;
-        let lettered = content.picture.nodes.iter().filter(|node| {
-            node.status != Status::Crashed && content.facts(node.id).role_word(node, radius).is_none()
-        });
+        let lettered =
+            content.picture.nodes.iter().filter(|node| content.facts(node.id).has_letter(node, radius));
         memory.roles.extend(lettered.map(|node| node.role.name));
         Self {
             legend: Legend::of(run, &content, &memory.roles),

@@ -186,6 +186,8 @@ pub enum Msg {
     Announce(String),
     /// Shows a one-sentence error notice until it is dismissed.
     Warn(String),
+    /// Says that a wall was not added, since it would cut nothing.
+    WallCutsNothing,
     /// Announces that a new version of the page is available.
     NewVersion,
     /// Dismisses a notice.

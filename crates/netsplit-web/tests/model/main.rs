@@ -24,6 +24,7 @@ mod kept_work;
 mod knobs;
 mod lab_gestures;
 mod lab_settings;
+mod lab_values;
 mod lab_walls;
 mod labs;
 mod layout;

@@ -1,5 +1,6 @@
 //! The view of a server: its data, its hints and its operations in progress.
 
+use netsplit_sim::describe::state_facts::OnlyValue;
 use netsplit_sim::describe::{Field, NodeView, Panel, TablePanel, shown_key, shown_value};
 use netsplit_sim::history::Value;
 use netsplit_sim::id::NodeId;
@@ -94,11 +95,9 @@ fn only_entry(kept: &Kept) -> Option<(String, String)> {
     kept.hints.is_empty().then(|| (shown_key(key), shown_object(&kept.store.get(key))))
 }
 
-/// Two siblings are too long for a badge, but fit without their spaces.
-pub(in crate::quorum_replication) fn only_value(kept: &Kept) -> Option<String> {
+pub(in crate::quorum_replication) fn only_value(kept: &Kept) -> Option<OnlyValue> {
     let (key, value) = only_entry(kept)?;
-    let value = value.replace(" | ", "|");
-    (value.len() <= SHORT).then(|| format!("{key}={value}"))
+    Some(crate::kit::shown::only_value(key, &value))
 }
 
 /// `x = B` while the server has one short value and no hints, and otherwise how many it has of each.

@@ -66,6 +66,10 @@ pub(in crate::raft) fn facts(
     };
     let term = Some(disk.current_term.0);
     let mut facts = ServerFacts { round: term, epoch: term, ..ServerFacts::of_log(id, view, kind) };
+    if let Some(Server { role: Role::Candidate(votes), .. }) = server {
+        let count = votes.count();
+        facts.progress = (count > 0).then(|| say!("{count, plural, one {# vote} other {# votes}}", count));
+    }
     let of_followers = positions_of_followers(id, disk.log.members().unwrap_or(initial), server);
     // These are the last marks of the view, which has no place for the log that each belongs to.
     facts.positions.truncate(facts.positions.len().saturating_sub(of_followers.len()));

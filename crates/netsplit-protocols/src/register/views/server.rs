@@ -1,5 +1,6 @@
 //! The view of a server: its store and its work in progress.
 
+use netsplit_sim::describe::state_facts::OnlyValue;
 use netsplit_sim::describe::{Field, Images, NodeView, Panel, TablePanel, shown_key};
 use netsplit_words::{say, word};
 
@@ -64,9 +65,9 @@ pub(in crate::register) fn brief_badge(config: &Config, disk: &Disk) -> Option<S
     disk.store.values().next().filter(|_| config.design == Design::Cp).map(shown_reading)
 }
 
-pub(in crate::register) fn only_value(disk: &Disk) -> Option<String> {
+pub(in crate::register) fn only_value(disk: &Disk) -> Option<OnlyValue> {
     let (key, state) = disk.store.first_key_value().filter(|_| disk.store.len() == 1)?;
-    Some(format!("{}={}", shown_key(*key), shown_reading(state).replace(" | ", "|")))
+    Some(crate::kit::shown::only_value(shown_key(*key), &shown_reading(state)))
 }
 
 fn named_keys(config: &Config, disk: &Disk) -> Vec<Field> {

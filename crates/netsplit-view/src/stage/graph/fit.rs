@@ -15,9 +15,10 @@ use netsplit_sim::run::Run;
 use crate::geometry::{self, Point};
 use crate::stage::layout::StageSize;
 use crate::stage::scene::Scene;
+use crate::stage::words_place::Area;
 use crate::stage::{groups, wall};
 
-use super::Diagram;
+use super::{Card, Diagram};
 
 /// The most results that are kept: enough for two stages, their thumbnails and the text view.
 const KEPT: usize = 12;
@@ -78,7 +79,7 @@ pub(super) fn line(scene: &Scene, drawn: Option<&Sketch>, cuts: &BTreeSet<Link>)
     let (layout, topology) = (&scene.layout, scene.layout.topology());
     let is_exact = |sketch: &Sketch| wall::cuts(sketch, layout, topology) == *cuts;
     if let Some(drawn) = drawn.filter(|drawn| is_exact(drawn)) {
-        return Some(drawn.clone());
+        return Some(between_cards(scene, drawn, is_exact).unwrap_or_else(|| drawn.clone()));
     }
     let first = *cuts.first()?;
     let touched = BTreeSet::from_iter(cuts.iter().flat_map(|link| [link.from, link.to]));
@@ -94,6 +95,20 @@ pub(super) fn line(scene: &Scene, drawn: Option<&Sketch>, cuts: &BTreeSet<Link>)
     let (few, flipped) = if left.len() <= right.len() { (&left, false) } else { (&right, true) };
     let close = Sketch { path: close_loop(scene, few), flipped, ..kind.clone() };
     groups::separating(cuts, &left, &kind, layout).or_else(|| Some(close).filter(is_exact))
+}
+
+/// The nearest parallel of a line that runs through no card, if one makes the same cuts.
+fn between_cards(scene: &Scene, drawn: &Sketch, is_exact: impl Fn(&Sketch) -> bool) -> Option<Sketch> {
+    const STRIDE: f64 = 6.0;
+    let cards = &scene.layout.diagram()?.cards;
+    let is_clear = |sketch: &Sketch| {
+        let line = Vec::from_iter(wall::extended_path(sketch).into_iter().map(|at| scene.size.to_px(at)));
+        let area = |card: &Card| Area::around(card.area.center, card.area.size.x, card.area.size.y);
+        !cards.iter().any(|card| area(card).touches_wall(&line))
+    };
+    let directions = [(1.0, 0.0), (-1.0, 0.0), (0.0, 1.0), (0.0, -1.0)].map(|(x, y)| Point::new(x, y));
+    let shifts = (0..=20).flat_map(|step| directions.map(|direction| direction * (STRIDE * f64::from(step))));
+    shifts.map(|shift| wall::moved(drawn, scene.size.to_stage(shift))).find(|it| is_clear(it) && is_exact(it))
 }
 
 /// A loop that passes between these nodes and their neighbors in a card.

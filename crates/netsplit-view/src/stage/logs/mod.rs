@@ -133,7 +133,17 @@ impl Logs {
         let rows = ends.into_iter().map(row).collect();
         let mut logs = Self { last, columns, rows, conflict: None };
         logs.compare(kind(run));
-        logs
+        logs.foretelling(run.violations().is_empty())
+    }
+
+    /// The same, with no entry crossed out unless `may`. A final entry is certain to stay only while the protocol's
+    /// rules hold, which a flaw or a violation ends.
+    pub fn foretelling(mut self, may: bool) -> Self {
+        self.rows
+            .iter_mut()
+            .flat_map(|row| row.entries.iter_mut().flatten())
+            .for_each(|entry| entry.is_doomed &= may);
+        self
     }
 
     /// Finds the first conflict, and the entries that will be lost.

@@ -32,7 +32,7 @@ impl Logs {
             } else if row.authority != Authority::None && facts.role_word(node, sizes.node).is_none() {
                 node.store = StorePicture::Rows { rows: vec![facts.role(node).to_owned()], more: 0 };
             } else {
-                node.store = StorePicture::Nothing;
+                node.store = StorePicture::Nothing.below(facts.progress.clone());
             }
         }
     }

@@ -21,11 +21,9 @@ pub(crate) struct Detours {
 impl Detours {
     pub(crate) fn of(sketch: &Sketch, layout: &Layout, size: StageSize) -> Self {
         let sizes = layout.sizes(size);
-        // A wall passes between the cards of a map, and through a crowd it has no room to bend.
-        if layout.diagram().is_some() || sizes.is_tight() {
-            return Self { circles: Vec::new(), size };
-        }
-        let servers = layout.topology().servers().map(|id| (layout.at(id), sizes.arc));
+        // The members of a card or a crowd have no timers around them.
+        let reach = if layout.diagram().is_some() || sizes.is_tight() { sizes.node } else { sizes.arc };
+        let servers = layout.topology().servers().map(|id| (layout.at(id), reach));
         let clients = layout.drawn_clients().map(|id| (layout.at(id), sizes.client * 1.3));
         let nodes =
             Vec::from_iter(servers.chain(clients).map(|(at, radius)| (size.to_px(at), radius + CLEARANCE)));

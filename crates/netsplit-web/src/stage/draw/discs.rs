@@ -1,6 +1,7 @@
 //! The discs and words that represent messages. Each is drawn once and then copied, since drawing letters
 //! costs more than everything else on the canvas.
 
+use std::borrow::Cow;
 use std::f64::consts::TAU;
 
 use netsplit_sim::describe::Tone;
@@ -21,7 +22,10 @@ pub struct Discs {
 }
 
 /// The values that determine a disc's appearance.
-type Kind = (char, Tone, DotLook, bool, Option<&'static str>);
+type Kind = (char, Tone, DotLook, bool, Option<Cow<'static, str>>);
+
+/// Labels come from scripts, so there is no end to them.
+const MOST_KEPT: usize = 200;
 
 /// Smaller discs have no room for a letter.
 const LEAST_WITH_LETTER: f64 = 6.0;
@@ -46,11 +50,15 @@ impl Discs {
         context: &CanvasRenderingContext2d,
         dot: &Dot,
         is_lie: bool,
-        word: Option<&'static str>,
+        word: Option<Cow<'static, str>>,
         at: Point,
         colours: &Colours,
     ) {
-        let kind = (dot.letter, dot.tone, dot.look, is_lie, word);
+        let kind = (dot.letter, dot.tone, dot.look, is_lie, word.clone());
+        let word = word.as_deref();
+        if self.known.len() > MOST_KEPT {
+            self.clear();
+        }
         let place = match self.known.iter().position(|(known, _)| *known == kind) {
             Some(place) => place,
             None => {

@@ -218,10 +218,10 @@ impl StageController {
             Edit::New { .. } => (self.app.read(|model| model.sides().free_wall()), None),
             Edit::Reshape { wall, .. } => (*wall, self.scene.sketches.get(wall)),
         };
-        let Some(sketch) = sketch_of(edit, &self.board, standing) else { return };
+        let Some(sketch) = sketch_of(edit, &self.board, &self.scene.layout, standing) else { return };
         let cuts = wall::cuts(&sketch, &self.scene.layout, self.scene.layout.topology());
         if cuts.is_empty() && matches!(edit, Edit::New { .. }) {
-            self.app.send(Msg::Announce(say!("No wall was added: it would not cut any link.").to_owned()));
+            self.app.send(Msg::WallCutsNothing);
             return;
         }
         self.intervene(Intervention::SetWall(wall, cuts), Some(sketch));

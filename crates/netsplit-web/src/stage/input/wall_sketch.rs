@@ -2,6 +2,7 @@
 
 use netsplit_scenarios::document::sketch::Sketch;
 use netsplit_view::geometry::Point;
+use netsplit_view::stage::layout::Layout;
 use netsplit_view::stage::wall;
 
 use super::gesture::{Drawn, Edit, WallDirection};
@@ -14,9 +15,9 @@ const HALF: f64 = 160.0;
 
 /// Returns the sketch that results from an edit; `standing` is the wall's previous sketch, if any. Returns
 /// `None` for a zero-length stroke or a wall that was never drawn.
-pub fn sketch_of(edit: &Edit, board: &Board, standing: Option<&Sketch>) -> Option<Sketch> {
+pub fn sketch_of(edit: &Edit, board: &Board, layout: &Layout, standing: Option<&Sketch>) -> Option<Sketch> {
     match edit {
-        Edit::New { way, drawn } => drawn_anew(drawn, *way == WallDirection::One, board),
+        Edit::New { way, drawn } => drawn_anew(drawn, *way == WallDirection::One, board, layout),
         Edit::Reshape { about, angle, by, .. } => {
             let place = |p: Point| board.to_stage(board.to_px(p).turned(*about, *angle) + *by);
             standing.map(|sketch| placed(sketch, place))
@@ -24,12 +25,16 @@ pub fn sketch_of(edit: &Edit, board: &Board, standing: Option<&Sketch>) -> Optio
     }
 }
 
-fn drawn_anew(drawn: &Drawn, one_way: bool, board: &Board) -> Option<Sketch> {
+fn drawn_anew(drawn: &Drawn, one_way: bool, board: &Board, layout: &Layout) -> Option<Sketch> {
     let to_stage = |points: &[Point]| points.iter().map(|&px| board.to_stage(px)).collect::<Vec<_>>();
     let is_inside = |p: &Point| [p.x, p.y].iter().all(|v| (0.0..=1_000.0).contains(v));
     match drawn {
         Drawn::Line(through) => {
-            let arm = Point::new(-LEAN.sin(), LEAN.cos()) * HALF;
+            let arm = if is_column(layout, board) {
+                Point::new(1.0, 0.0)
+            } else {
+                Point::new(-LEAN.sin(), LEAN.cos())
+            } * HALF;
             let upright = wall::palette(board.to_stage(*through), one_way);
             let ends = to_stage(&[*through - arm, *through + arm]).into_iter().map(whole);
             Some(Sketch { path: ends.collect(), ..upright })
@@ -39,6 +44,15 @@ fn drawn_anew(drawn: &Drawn, one_way: bool, board: &Board) -> Option<Sketch> {
         Drawn::Stroke(points) => wall::stroke(&to_stage(points), one_way),
         Drawn::Lasso(points) => wall::lasso(&to_stage(points), one_way),
     }
+}
+
+/// Whether the nodes stand above each other, so that an upright wall would run along their links.
+fn is_column(layout: &Layout, board: &Board) -> bool {
+    let extent = |axis: fn(Point) -> f64| {
+        let all = || layout.topology().everyone().map(|id| axis(board.to_px(layout.at(id))));
+        all().fold(f64::MIN, f64::max) - all().fold(f64::MAX, f64::min)
+    };
+    extent(|at| at.y) > 2.0 * extent(|at| at.x)
 }
 
 /// Returns the sketch with `place` applied to every point.
@@ -55,7 +69,7 @@ fn whole(p: Point) -> (i32, i32) {
 
 #[cfg(test)]
 mod tests {
-    use netsplit_sim::id::WallId;
+    use netsplit_sim::id::{Topology, WallId};
     use netsplit_view::stage::wall::Side;
 
     use super::*;
@@ -64,9 +78,24 @@ mod tests {
         Board::new(1044.0, 582.0)
     }
 
+    fn servers(servers: u16) -> Layout {
+        Layout::new(Topology { servers, clients: 0 }, &[])
+    }
+
+    #[test]
+    fn a_palette_wall_turns_to_cut_the_link_of_two_servers_above_each_other() {
+        let (board, layout) = (board(), servers(2));
+        for x in [300.0, 522.0, 602.0] {
+            let edit = Edit::New { way: WallDirection::Both, drawn: Drawn::Line(Point::new(x, 300.0)) };
+            let sketch = sketch_of(&edit, &board, &layout, None).expect("a line has length");
+            assert_eq!(wall::cuts(&sketch, &layout, layout.topology()).len(), 2, "{x}");
+            assert_eq!(sketch.path[0].1, sketch.path[1].1);
+        }
+    }
+
     fn palette_wall(at: Point) -> Sketch {
         let edit = Edit::New { way: WallDirection::One, drawn: Drawn::Line(at) };
-        sketch_of(&edit, &board(), None).expect("a line has length")
+        sketch_of(&edit, &board(), &servers(5), None).expect("a line has length")
     }
 
     #[test]
@@ -86,7 +115,7 @@ mod tests {
         standing.doors.push(netsplit_sim::id::NodeId::server(2));
         let by = Point::new(104.4, 0.0);
         let edit = Edit::Reshape { wall: WallId(0), about: Point::default(), angle: 0.0, by };
-        let moved = sketch_of(&edit, &board(), Some(&standing)).expect("it was drawn");
+        let moved = sketch_of(&edit, &board(), &servers(5), Some(&standing)).expect("it was drawn");
         assert_eq!(moved.path[0].0, standing.path[0].0 + 100);
         assert_eq!((moved.flipped, &moved.doors), (true, &standing.doors));
     }
@@ -97,7 +126,7 @@ mod tests {
         let standing = palette_wall(centre);
         let angle = std::f64::consts::FRAC_PI_2 - LEAN;
         let edit = Edit::Reshape { wall: WallId(0), about: centre, angle, by: Point::default() };
-        let turned = sketch_of(&edit, &board(), Some(&standing)).expect("it was drawn");
+        let turned = sketch_of(&edit, &board(), &servers(5), Some(&standing)).expect("it was drawn");
         assert!((turned.path[0].1 - turned.path[1].1).abs() <= 2, "{:?}", turned.path);
     }
 }

@@ -33,6 +33,7 @@ impl Model {
     pub(super) fn intervene(&mut self, what: Intervention, sketch: Option<Sketch>) -> Effects {
         let left = self.sides.active.branch().name.clone();
         let is_waiting = self.is_waiting_lab();
+        self.ui.notices.retain(|notice| notice.text != no_wall());
         let what = self.sides.numbered(what);
         let counterpart = self.sides.counterpart(&what, sketch.as_ref());
         let here = self.sides.active.intervene(what, sketch).map_err(|refused| refused.to_string());
@@ -309,6 +310,10 @@ pub(super) fn turn_flaw(scenario: &mut Scenario, name: &str, on: bool) {
     } else {
         scenario.flaws.remove(name);
     }
+}
+
+pub(super) fn no_wall() -> &'static str {
+    say!("That wall would cut nothing. Put it between two nodes.")
 }
 
 fn another_future(left: &str, now: &str) -> String {

@@ -3,6 +3,7 @@
 use netsplit_parts::Missing;
 use netsplit_sim::time::SimTime;
 
+use super::changing::no_wall;
 use super::teaching::change::LessonChange;
 use super::ui::diagram::{Bounds, DiagramChange};
 use super::{Effects, Model, NoticeTone, Ui};
@@ -237,6 +238,7 @@ impl Model {
                 self.ui.warn(sentence);
                 Effects::default()
             }
+            Msg::WallCutsNothing => self.ui.show(|ui| ui.notify(NoticeTone::Told, no_wall().to_owned(), &[])),
             Msg::NewVersion => self.ui.show(Ui::offer_new_version),
             Msg::Dismiss(id) => self.ui.show(|ui| ui.dismiss(id)),
         })

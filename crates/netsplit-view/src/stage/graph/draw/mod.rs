@@ -3,6 +3,7 @@
 mod card;
 mod edge;
 mod figures;
+mod queues;
 mod symbol;
 
 use netsplit_sim::describe::graph::MapRun;
@@ -36,7 +37,9 @@ pub(super) fn draw(run: &dyn Run, diagram: &Diagram, board: &Board) -> Drawing {
     let all = element!("g", "class" = "graph", "transform" = translate(board.origin), "aria-hidden" = "true");
     let servers = run.topology().servers().zip(&activity.servers);
     Drawing {
-        content: all.with(arrows.chain(cards).collect()).into(),
+        content: all
+            .with(arrows.chain(cards).chain([queues::queues(run, diagram, &activity)]).collect())
+            .into(),
         standby: servers.filter(|(_, server)| server.is_standby).map(|(id, _)| id).collect(),
     }
 }
