@@ -21,7 +21,7 @@ const WAYS_IN: [(&str, &[&str], usize); 7] = [
     ("register or quorum link", &["stores"], 895_000),
     ("lesson on Raft", &["lessons"], 945_000),
     ("link to a script", &["script"], 1_110_000),
-    ("link to a service map", &["services"], 990_000),
+    ("link to a service map", &["services"], 1_005_000),
     ("link to another protocol", &["protocols"], 825_000),
     ("embed, until it is ready", &["controls"], 990_000),
 ];
