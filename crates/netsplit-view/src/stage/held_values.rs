@@ -108,7 +108,7 @@ fn likely_held(writes: &[ColouredWrite<'_>], now: Moment) -> Vec<usize> {
             _ if settled.contains(&row.client) => continue,
             Some((_, Outcome::Fail | Outcome::Info)) => continue,
             Some((end, _)) if now.time.since(end.time) > end.time.since(row.invoked.time) => {
-                settled.push(row.client)
+                settled.push(row.client);
             }
             _ => {}
         }

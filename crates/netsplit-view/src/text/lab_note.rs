@@ -76,10 +76,14 @@ pub(super) fn reached(run: &dyn Run, client: NodeId) -> BTreeSet<NodeId> {
     run.topology().servers().filter(|server| is_open(run, Link::new(client, *server))).collect()
 }
 
+fn last_elected(run: &dyn Run) -> Option<NodeId> {
+    let mut elections = run.known_marks().iter().filter(|it| it.mark == Mark::Election);
+    elections.rfind(|it| it.moment.step <= run.step())?.node
+}
+
 /// Why a client on the larger side is not served yet: the wall has taken its leader.
 pub fn awaited_election(run: &dyn Run) -> Option<String> {
-    let mut elections = run.known_marks().iter().filter(|it| it.mark == Mark::Election);
-    let leader = elections.rfind(|it| it.moment.step <= run.step())?.node?;
+    let leader = last_elected(run)?;
     let sides = sides(run);
     let side = sides.iter().find(|side| !side.contains(&leader) && side_view(run, side).able)?;
     let client = run.topology().clients().find(|client| side.is_subset(&reached(run, *client)))?;
@@ -96,21 +100,40 @@ pub fn better_wall(run: &dyn Run, layout: &Layout) -> Option<Partition> {
 }
 
 /// The wall for a reader who has not said where: the last client with the largest minority that the others can do
-/// without, or else with its home alone.
+/// without, or else with its home alone. If that minority can include the leader, it does.
 pub fn usual_wall(run: &dyn Run, layout: &Layout) -> Partition {
     let mut sizes = (1..=run.topology().servers.saturating_sub(1) / 2).rev();
     sizes
-        .find_map(|size| minority(run, layout, size))
+        .find_map(|size| with_leader(run, layout, size).or_else(|| minority(run, layout, size)))
         .unwrap_or_else(|| around(&cut_off(run, layout, 1), layout))
 }
 
 /// `None` if it would take another client's home, or leave the rest unable to go on.
 fn minority(run: &dyn Run, layout: &Layout, size: u16) -> Option<Partition> {
-    let (topology, side) = (run.topology(), cut_off(run, layout, size));
+    apart(run, layout, &cut_off(run, layout, size), size)
+}
+
+/// So many neighbours that include both the leader and the home of a client, with that client.
+fn with_leader(run: &dyn Run, layout: &Layout, size: u16) -> Option<Partition> {
+    let (leader, servers) = (last_elected(run)?, run.topology().servers);
+    let clients = Vec::from_iter(run.topology().clients());
+    let sides = clients.into_iter().rev().flat_map(|client| {
+        (0..size).map(move |back| {
+            let first = layout.home(client).index() + servers - back;
+            BTreeSet::from_iter(
+                (first..first + size).map(|index| NodeId::server(index % servers)).chain([client]),
+            )
+        })
+    });
+    sides.filter(|side| side.contains(&leader)).find_map(|side| apart(run, layout, &side, size))
+}
+
+fn apart(run: &dyn Run, layout: &Layout, side: &BTreeSet<NodeId>, size: u16) -> Option<Partition> {
+    let topology = run.topology();
     let rest = topology.servers().filter(|id| !side.contains(id)).collect();
     let mut others = topology.clients().filter(|id| !side.contains(id));
     let takes_home = size > 1 && others.any(|client| side.contains(&layout.home(client)));
-    (side_view(run, &rest).able && !takes_home).then(|| around(&side, layout))
+    (side_view(run, &rest).able && !takes_home).then(|| around(side, layout))
 }
 
 /// The last client, and so many servers from its home on.

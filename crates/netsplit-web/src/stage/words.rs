@@ -23,13 +23,15 @@ pub fn head(props: &StageProps, sentence: &Sentence, papers: &[Paper], verdicts:
     // The reference is a link, and too small for a finger.
     let has_aside = props.layout.rows.is_wide && !props.layout.is_coarse;
     let is_note = !matches!(sentence, Sentence::Event(_) | Sentence::Summary(_) | Sentence::Moment(_));
+    // At the usual size, a wide verdict would leave no room for its end.
+    let is_long = sentence.text().len() > 160;
     // A narrow stage needs the room for its events, and has the reset button.
     let has_way_back = matches!(sentence, Sentence::OwnRun(_))
         || (props.layout.rows.is_wide && props.app.read(|model| model.own_run().is_some()));
     html! {
         <div class="stage-head">
             if has_row {
-                <div class={classes!("stage-say", is_note.then_some("is-note"))}>
+                <div class={classes!("stage-say", is_note.then_some("is-note"), is_long.then_some("is-long"))}>
                     <div>
                         <p>{ sentence.text() }</p>
                         if let (Sentence::Event(headline), true) = (sentence, has_aside) {

@@ -2,7 +2,8 @@
 
 // What lies on top of the page on purpose, and hides what is behind it.
 const LAYERS = 'dialog[open], .popover, .stage-menu, .stage-form, .notices, .lesson-ways';
-const UNREAD = 'script, style, title, desc, defs, option, textarea, noscript, .unseen';
+// A thumbnail draws its messages as text, and they pass each other as they do on the stage's canvas.
+const UNREAD = 'script, style, title, desc, defs, option, textarea, noscript, .unseen, .card-picture';
 // A box reaches from the highest accent to the lowest tail; most letters use its middle.
 const SPARE = 0.2;
 const MOST_SHARED = 2;

@@ -1,7 +1,8 @@
 //! Converts the user's drawing, in pixels, to a wall's sketch, in stage coordinates.
 
 use netsplit_scenarios::document::sketch::Sketch;
-use netsplit_view::geometry::Point;
+use netsplit_sim::id::NodeId;
+use netsplit_view::geometry::{self, Point};
 use netsplit_view::stage::layout::Layout;
 use netsplit_view::stage::wall;
 
@@ -48,6 +49,14 @@ fn drawn_anew(drawn: &Drawn, one_way: bool, board: &Board, layout: &Layout) -> O
 
 /// Whether the nodes stand above each other, so that an upright wall would run along their links.
 fn is_column(layout: &Layout, board: &Board) -> bool {
+    if layout.diagram().is_some() {
+        // A map on a phone runs downward from its users, however wide a card is. Regions stand side by side.
+        let middle =
+            |nodes: Vec<NodeId>| board.to_px(geometry::centroid(nodes.into_iter().map(|id| layout.at(id))));
+        let flow =
+            middle(layout.topology().servers().collect()) - middle(layout.topology().clients().collect());
+        return layout.regions().is_none() && flow.y > flow.x.abs();
+    }
     let extent = |axis: fn(Point) -> f64| {
         let all = || layout.topology().everyone().map(|id| axis(board.to_px(layout.at(id))));
         all().fold(f64::MIN, f64::max) - all().fold(f64::MAX, f64::min)
@@ -112,7 +121,7 @@ mod tests {
     fn a_wall_that_is_moved_keeps_its_doors_and_direction() {
         let mut standing = palette_wall(Point::new(522.0, 300.0));
         standing.flipped = true;
-        standing.doors.push(netsplit_sim::id::NodeId::server(2));
+        standing.doors.push(NodeId::server(2));
         let by = Point::new(104.4, 0.0);
         let edit = Edit::Reshape { wall: WallId(0), about: Point::default(), angle: 0.0, by };
         let moved = sketch_of(&edit, &board(), &servers(5), Some(&standing)).expect("it was drawn");

@@ -103,7 +103,7 @@ fn footer(figures: &Figures, size: Point) -> Content {
     let errors = figures.error_share().map_or_else(String::new, |share| {
         Some(errors_text(share)).filter(fits).unwrap_or_else(|| ["×", &percent(share)].concat())
     });
-    let room = size.x - 14.0 - text_width(&errors, NOTE);
+    let room = size.x - 18.0 - text_width(&errors, NOTE * BOLD);
     Content::List(vec![
         bar(figures, Point::new(9.0, upper - 5.0), length),
         text("part-note is-right", Point::new(right, upper), busy),

@@ -10,7 +10,13 @@ use crate::svg::path_data::{num, path};
 
 use super::figures::{error_share, errors_text, flow};
 
-pub(super) fn edge(arrow: &Arrow, graph: &Graph, activity: &EdgeActivity, form: Form) -> Content {
+pub(super) fn edge(
+    arrow: &Arrow,
+    graph: &Graph,
+    activity: &EdgeActivity,
+    form: Form,
+    is_cut: bool,
+) -> Content {
     // Logarithmic, since rates range from one to many thousands a second.
     let gain: f64 = if form == Form::Full { 1.0 } else { 0.55 };
     let width = 1.0 + gain * f64::from(1.0 + activity.rate).log10().min(4.0);
@@ -22,7 +28,8 @@ pub(super) fn edge(arrow: &Arrow, graph: &Graph, activity: &EdgeActivity, form: 
         [start, first, second - back, base].map(|at| [num(at.x), num(at.y)].join(" "));
     let line = format!("M{start}C{first} {second} {end}");
     let errors = error_share(activity.answers, activity.errors);
-    let rate = arrow.label.filter(|_| activity.rate > 0.0 && form != Form::Tiny);
+    // A wall stands where the rate would.
+    let rate = arrow.label.filter(|_| activity.rate > 0.0 && form != Form::Tiny && !is_cut);
     let state = activity
         .state
         .map(|state| label("edge-label is-state", arrow.at(0.5) + Point::new(0.0, 12.0), state));

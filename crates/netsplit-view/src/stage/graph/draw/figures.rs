@@ -1,6 +1,6 @@
 //! The activity of a card's members in sum, and its wording.
 
-use netsplit_sim::describe::graph::{Activity, Graph};
+use netsplit_sim::describe::graph::{Activity, Graph, JobCounts, Usage};
 use netsplit_sim::run::{Run, Status};
 use netsplit_words::say;
 
@@ -14,6 +14,8 @@ pub(super) struct Figures {
     answers: f32,
     errors: f32,
     queue: u64,
+    /// Those of a message queue.
+    jobs: Option<JobCounts>,
     pub(super) utilization: Option<f32>,
     pub(super) gauge: Option<(String, f32)>,
     /// Whether all members have crashed.
@@ -21,7 +23,13 @@ pub(super) struct Figures {
 }
 
 impl Figures {
-    pub(super) fn of(run: &dyn Run, card: &Card, graph: &Graph, activity: &Activity) -> Self {
+    pub(super) fn of(
+        run: &dyn Run,
+        card: &Card,
+        graph: &Graph,
+        activity: &Activity,
+        usage: &[Usage],
+    ) -> Self {
         let mut figures = Self::default();
         if card.members.iter().all(|id| id.is_client()) {
             // Clients receive no requests, so their card shows those that they send.
@@ -42,6 +50,8 @@ impl Figures {
             figures.errors += server.now.errors;
             figures.queue += u64::from(server.now.queue);
         }
+        let own = card.members.iter().filter_map(|id| usage.get(usize::from(id.index())).cloned());
+        figures.jobs = JobCounts::total(&Vec::from_iter(own));
         let gauges = || servers.iter().filter_map(|server| server.gauge.as_ref());
         let label = gauges().next().map(|(label, _)| label.clone());
         figures.gauge = label.zip(mean(gauges().map(|(_, level)| *level)));
@@ -55,7 +65,11 @@ impl Figures {
     }
 
     pub(super) fn queue_text(&self) -> Option<String> {
-        (self.queue > 0).then(|| say!("{count} waiting", count = format::grouped(self.queue)))
+        let (waiting, dead) = self.jobs.map_or((0, 0), |jobs| (jobs.waiting, jobs.dead));
+        match (format::grouped(self.queue + waiting), dead) {
+            (count, 0) => (self.queue + waiting > 0).then(|| say!("{count} waiting", count)),
+            (count, _) => Some(say!("{dead} dead, {count} waiting", dead = format::grouped(dead), count)),
+        }
     }
 
     pub(super) fn gauge_text(&self) -> Option<String> {

@@ -7,7 +7,7 @@ mod queues;
 mod symbol;
 
 use netsplit_sim::describe::graph::MapRun;
-use netsplit_sim::id::NodeId;
+use netsplit_sim::id::{Link, NodeId};
 use netsplit_sim::run::Run;
 
 use crate::stage::board::Board;
@@ -28,11 +28,26 @@ pub struct Drawing {
 
 pub(super) fn draw(run: &dyn Run, diagram: &Diagram, board: &Board) -> Drawing {
     let (activity, graph) = (run.map().map(MapRun::activity).unwrap_or_default(), &diagram.graph);
+    let usage = run.map().map(MapRun::usage).unwrap_or_default();
     let arrows = diagram.arrows.iter().map(|arrow| {
-        edge::edge(arrow, graph, &activity.edges.get(arrow.edge).cloned().unwrap_or_default(), diagram.form)
+        let [from, to] =
+            [graph.edges[arrow.edge].from, graph.edges[arrow.edge].to].map(|end| &graph.groups[end].members);
+        let is_cut = from.iter().all(|from| to.iter().all(|to| run.is_cut(Link::new(*from, *to))));
+        edge::edge(
+            arrow,
+            graph,
+            &activity.edges.get(arrow.edge).cloned().unwrap_or_default(),
+            diagram.form,
+            is_cut,
+        )
     });
     let cards = diagram.cards.iter().map(|own| {
-        card::card(own, &graph.groups[own.group], &Figures::of(run, own, graph, &activity), diagram.form)
+        card::card(
+            own,
+            &graph.groups[own.group],
+            &Figures::of(run, own, graph, &activity, &usage),
+            diagram.form,
+        )
     });
     let all = element!("g", "class" = "graph", "transform" = translate(board.origin), "aria-hidden" = "true");
     let servers = run.topology().servers().zip(&activity.servers);
