@@ -46,12 +46,13 @@ fn a_list_is_not_drawn_as_final_entries_but_documents_still_read_it_as_a_log() {
 }
 
 #[test]
-fn nothing_is_crossed_out_where_a_flaw_lets_a_final_entry_be_lost() {
+fn nothing_is_crossed_out_once_a_flaw_has_violated_the_commit_rule() {
     let crosses_out = |flaw: Option<&str>, millis| {
-        let mut record = gallery::find("raft/figure-8-committed").unwrap().record().unwrap();
+        let mut record =
+            gallery::find("raft/figure-8-committed").and_then(|item| item.record().ok()).expect("it opens");
         record.scenario.flaws.extend(flaw.map(str::to_owned));
-        let mut run = open(&record).unwrap();
-        run.seek(SimTime::from_millis(millis)).unwrap();
+        let mut run = open(&record).expect("it runs");
+        run.seek(SimTime::from_millis(millis)).expect("it goes on");
         let subject = Subject::new(&record, &*run);
         svg(&subject, What::Stage, &Options::default()).contains("will be lost")
     };
