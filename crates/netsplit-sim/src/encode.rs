@@ -54,9 +54,11 @@ const INLINE: usize = 120;
 /// Collects fixed-width little-endian bytes.
 #[derive(Clone, Debug)]
 pub struct Encoder {
+    /// The latest bytes.
     inline: [u8; INLINE],
-    /// How much of `inline` is used; all of it once `spilled` holds everything.
+    /// How much of `inline` is used.
     len: usize,
+    /// The bytes before those.
     spilled: Vec<u8>,
 }
 
@@ -80,17 +82,20 @@ impl Encoder {
         }
     }
 
+    /// Empties `inline`, so that the next integers take the fast path again.
     #[cold]
     fn spill(&mut self, bytes: &[u8]) {
-        if self.spilled.is_empty() {
-            self.spilled.extend_from_slice(&self.inline[..self.len]);
-            self.len = INLINE;
-        }
+        self.spilled.extend_from_slice(&self.inline[..self.len]);
         self.spilled.extend_from_slice(bytes);
+        self.len = 0;
     }
 
-    fn written(&self) -> &[u8] {
-        if self.spilled.is_empty() { &self.inline[..self.len] } else { &self.spilled }
+    fn written(&mut self) -> &[u8] {
+        if self.spilled.is_empty() {
+            return &self.inline[..self.len];
+        }
+        self.spill(&[]);
+        &self.spilled
     }
 
     /// Returns the digest of everything written and clears the encoder, retaining its allocation.

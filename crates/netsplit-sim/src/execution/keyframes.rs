@@ -1,5 +1,6 @@
 //! Keyframes: snapshots from which a run can resume without replaying from the start.
 
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 use crate::encode::Digest;
@@ -71,10 +72,17 @@ impl State {
     }
 }
 
-/// A past state with its digest.
+/// A past state.
 struct Keyframe {
     state: State,
-    digest: Digest,
+    /// Computed when a replay first passes this step, which in most runs never happens.
+    digest: OnceCell<Digest>,
+}
+
+impl Keyframe {
+    fn digest(&self) -> Digest {
+        *self.digest.get_or_init(|| self.state.kernel().digest())
+    }
 }
 
 /// A keyframe, shared between branches, with the number of bytes that it does not share with its predecessor.
@@ -109,7 +117,7 @@ impl Keyframes {
 
     fn push(&mut self, state: &State) {
         let bytes = state.bytes(self.kept.last().map(|last| &last.frame.state)) + RC_HEADER;
-        let frame = Rc::new(Keyframe { state: state.clone(), digest: state.kernel().digest() });
+        let frame = Rc::new(Keyframe { state: state.clone(), digest: OnceCell::new() });
         self.kept.push(StoredKeyframe { frame, bytes });
     }
 
@@ -129,7 +137,7 @@ impl Keyframes {
                 Ok(())
             }
             Some(kept) if kept.frame.state.step() > step => Ok(()),
-            Some(kept) if kept.frame.digest == state.kernel().digest() => Ok(()),
+            Some(kept) if kept.frame.digest() == state.kernel().digest() => Ok(()),
             Some(_) => Err(Stopped::NotTheSame { step }),
         }
     }
