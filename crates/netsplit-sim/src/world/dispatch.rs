@@ -1,7 +1,6 @@
 //! Event dispatch: pops an event from the queue, runs its participant's handler and reports the result.
 
-use std::rc::Rc;
-
+use super::unshared::unshared;
 use crate::encode::Digest;
 use crate::event::{Arrival, Event, EventKind, HistoryChange, StepReport};
 use crate::id::{NodeId, Step, TimerName};
@@ -188,7 +187,7 @@ impl Kernel {
     /// Completes a sync. The disk keeps working while its server is paused; only the server's reaction is deferred.
     fn finish_sync(&mut self, node: NodeId, upto: u64, report: &mut StepReport) {
         let step = self.step;
-        let slot = Rc::make_mut(&mut self.servers[usize::from(node.index())]);
+        let slot = unshared(&mut self.servers[usize::from(node.index())]);
         slot.host.changed_at = step;
         slot.disk.syncing = None;
         self.participants.sync(usize::from(node.index()), upto - slot.disk.synced);
@@ -204,7 +203,7 @@ impl Kernel {
     /// Sends the messages that were waiting for the sync, then notifies the server.
     fn after_sync(&mut self, node: NodeId, report: &mut StepReport) {
         loop {
-            let disk = &mut Rc::make_mut(&mut self.servers[usize::from(node.index())]).disk;
+            let disk = &mut unshared(&mut self.servers[usize::from(node.index())]).disk;
             let synced = disk.synced;
             if disk.outbox.front().is_none_or(|(upto, ..)| *upto > synced) {
                 break;

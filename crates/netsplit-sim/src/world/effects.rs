@@ -1,8 +1,8 @@
 //! Applies the effects that a handler recorded: timers, writes, messages, notes and outcomes.
 
 use std::mem;
-use std::rc::Rc;
 
+use super::unshared::unshared;
 use crate::context::Send;
 use crate::event::{Fate, StepReport};
 use crate::id::{Link, NodeId, Step, TimerName};
@@ -102,7 +102,7 @@ impl Kernel {
     }
 
     fn issue_writes(&mut self, id: NodeId) {
-        let disk = &mut Rc::make_mut(&mut self.servers[usize::from(id.index())]).disk;
+        let disk = &mut unshared(&mut self.servers[usize::from(id.index())]).disk;
         disk.issued += mem::take(&mut self.output.writes);
         self.begin_sync(id);
     }
@@ -110,7 +110,7 @@ impl Kernel {
     /// Starts a sync of all issued writes, unless one is in progress or there is nothing to sync.
     pub(super) fn begin_sync(&mut self, id: NodeId) {
         let position = self.fixed.topology.position(id);
-        let slot = Rc::make_mut(&mut self.servers[usize::from(id.index())]);
+        let slot = unshared(&mut self.servers[usize::from(id.index())]);
         let disk = &mut slot.disk;
         if disk.syncing.is_some() || disk.synced == disk.issued {
             return;
@@ -127,7 +127,7 @@ impl Kernel {
 
     fn send_or_hold_back(&mut self, from: NodeId, send: Send<Payload>, report: &mut StepReport) {
         if send.after_sync && !from.is_client() {
-            let disk = &mut Rc::make_mut(&mut self.servers[usize::from(from.index())]).disk;
+            let disk = &mut unshared(&mut self.servers[usize::from(from.index())]).disk;
             if disk.synced < disk.issued {
                 disk.outbox.push_back((disk.issued, send, self.step));
                 return;

@@ -4,6 +4,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 use std::sync::Arc;
 
+use super::unshared::unshared;
 use crate::clock::Clock;
 use crate::conditions::retries::RetryPolicy;
 use crate::describe::TimerView;
@@ -195,7 +196,7 @@ impl Kernel {
     pub(super) fn run_server(&mut self, id: NodeId, input: ServerInput, report: &mut StepReport) {
         // Each user may account for a message and two timers, which are not the protocol's doing.
         let under_way = self.queue.len().saturating_sub(3 * self.user_count());
-        let slot = Rc::make_mut(&mut self.servers[usize::from(id.index())]);
+        let slot = unshared(&mut self.servers[usize::from(id.index())]);
         slot.host.changed_at = self.step;
         let call = Call {
             me: id,
@@ -217,7 +218,7 @@ impl Kernel {
     pub(super) fn call_client(&mut self, id: NodeId, input: ClientInput) {
         self.acting_user = Some(id).filter(|id| id.is_user());
         let position = self.slot_position(id);
-        let slot = Rc::make_mut(&mut self.clients[position]);
+        let slot = unshared(&mut self.clients[position]);
         slot.host.changed_at = self.step;
         let call = Call {
             me: id,
@@ -251,7 +252,7 @@ impl Kernel {
     }
 
     pub(super) fn telemetry_mut(&mut self) -> &mut Telemetry {
-        Rc::make_mut(&mut self.telemetry)
+        unshared(&mut self.telemetry)
     }
 
     pub(crate) fn now(&self) -> SimTime {
@@ -327,7 +328,7 @@ impl Kernel {
 
     pub(super) fn client_slot_mut(&mut self, id: NodeId) -> &mut ClientSlot {
         let position = self.slot_position(id);
-        Rc::make_mut(&mut self.clients[position])
+        unshared(&mut self.clients[position])
     }
 
     #[inline]
@@ -340,7 +341,7 @@ impl Kernel {
         let host = if id.is_client() {
             &mut self.client_slot_mut(id).host
         } else {
-            &mut Rc::make_mut(&mut self.servers[usize::from(id.index())]).host
+            &mut unshared(&mut self.servers[usize::from(id.index())]).host
         };
         host.changed_at = step;
         host

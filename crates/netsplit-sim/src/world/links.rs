@@ -6,6 +6,7 @@ mod conditions;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use super::unshared::unshared;
 use crate::conditions::Condition;
 use crate::conditions::system_model::SystemModel;
 use crate::encode::{Encode, Encoder};
@@ -208,7 +209,7 @@ impl Links {
     ) -> (Flight, Option<Box<Flight>>) {
         let seed = self.seed;
         let leg = self.legs.get(usize::from(message.kind)).and_then(Option::as_ref);
-        let state = &mut Rc::make_mut(&mut self.states)[position(self.topology, link)];
+        let state = &mut unshared(&mut self.states)[position(self.topology, link)];
         let mut model = Rc::clone(&state.model);
         let mut timed = None;
         if let Some(conditions) = &self.conditions {
@@ -266,7 +267,7 @@ impl Links {
     }
 
     fn state_mut(&mut self, link: Link) -> &mut LinkState {
-        &mut Rc::make_mut(&mut self.states)[position(self.topology, link)]
+        &mut unshared(&mut self.states)[position(self.topology, link)]
     }
 }
 

@@ -15,6 +15,7 @@
 //! | service times | `workers.rs` for one server, `work.rs` for its events |
 //! | applying an intervention | `interventions.rs` |
 //! | the digest of the world | `digest.rs` |
+//! | copy-on-write in the hot path | `unshared.rs` |
 //! | memory footprint | `footprint.rs` |
 
 mod digest;
@@ -31,6 +32,7 @@ mod participants;
 mod payload;
 mod protocol_state;
 mod requests;
+mod unshared;
 mod users;
 mod work;
 mod workers;

@@ -5,6 +5,7 @@ use std::collections::VecDeque;
 use std::mem;
 use std::rc::Rc;
 
+use super::unshared::unshared;
 use crate::conditions::regions::Regions;
 use crate::context::{Context, Deployment, Effects, Images, Send};
 use crate::encode::{Encode, Encoder};
@@ -124,7 +125,7 @@ impl<P: Protocol> Participants for ProtocolState<P> {
         } else if matches!(input, ServerInput::Boot) {
             Rc::make_mut(&mut self.deployment).crashed.retain(|id| *id != call.me);
         }
-        let ServerState { memory, live, durable, unsynced } = Rc::make_mut(&mut self.servers[server]);
+        let ServerState { memory, live, durable, unsynced } = unshared(&mut self.servers[server]);
         let ctx = &mut context(
             &mut call,
             &self.configs,
@@ -165,7 +166,7 @@ impl<P: Protocol> Participants for ProtocolState<P> {
     }
 
     fn run_client(&mut self, client: usize, input: ClientInput, mut call: Call<'_>) {
-        let client = Rc::make_mut(&mut self.clients[client]);
+        let client = unshared(&mut self.clients[client]);
         let ctx = &mut context(&mut call, &self.configs, &self.deployment, &mut self.effects, ());
         match input {
             ClientInput::Request(operation, via, route) => {
@@ -178,7 +179,7 @@ impl<P: Protocol> Participants for ProtocolState<P> {
     }
 
     fn sync(&mut self, server: usize, writes: u64) {
-        Rc::make_mut(&mut self.servers[server]).sync(writes);
+        unshared(&mut self.servers[server]).sync(writes);
     }
 
     fn crash(&mut self, server: usize, kind: CrashKind) {
