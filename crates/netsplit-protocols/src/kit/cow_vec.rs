@@ -22,22 +22,24 @@ pub struct CowVec<T> {
     chunks: Block<T>,
     /// The remaining items, too few for a chunk.
     last: Chunk<T>,
+    /// The number of items before `last`. Most reads are of the last few items, and need no other pointer.
+    full: usize,
 }
 
 impl<T> Default for CowVec<T> {
     fn default() -> Self {
-        Self { blocks: Rc::default(), chunks: Rc::default(), last: Rc::default() }
+        Self { blocks: Rc::default(), chunks: Rc::default(), last: Rc::default(), full: 0 }
     }
 }
 
 impl<T: Clone> CowVec<T> {
     /// Returns the number of items.
     pub fn len(&self) -> usize {
-        self.full_chunks() * CHUNK + self.last.len()
+        self.full + self.last.len()
     }
 
     fn full_chunks(&self) -> usize {
-        self.blocks.len() * CHUNK + self.chunks.len()
+        self.full / CHUNK
     }
 
     /// The full chunk with this number, whether or not it belongs to a full block.
@@ -48,10 +50,9 @@ impl<T: Clone> CowVec<T> {
 
     /// The item at `position`, from zero.
     pub fn get(&self, position: usize) -> Option<&T> {
-        let number = position / CHUNK;
-        match self.chunk(number) {
-            Some(chunk) => chunk.get(position % CHUNK),
-            None => self.last.get(position.checked_sub(self.full_chunks() * CHUNK)?),
+        match position.checked_sub(self.full) {
+            Some(position) => self.last.get(position),
+            None => self.chunk(position / CHUNK)?.get(position % CHUNK),
         }
     }
 
@@ -70,6 +71,7 @@ impl<T: Clone> CowVec<T> {
         Rc::make_mut(&mut self.last).shrink_to_fit();
         let room = Rc::new(Vec::with_capacity(CHUNK));
         Rc::make_mut(&mut self.chunks).push(mem::replace(&mut self.last, room));
+        self.full += CHUNK;
         if self.chunks.len() == CHUNK {
             Rc::make_mut(&mut self.blocks).push(mem::take(&mut self.chunks));
         }
@@ -88,6 +90,7 @@ impl<T: Clone> CowVec<T> {
                 Rc::make_mut(&mut self.blocks).truncate(block);
             }
             Rc::make_mut(&mut self.chunks).truncate(chunk % CHUNK);
+            self.full = chunk * CHUNK;
         }
         Rc::make_mut(&mut self.last).truncate(len % CHUNK);
     }
@@ -98,7 +101,9 @@ impl<T: Clone> CowVec<T> {
         if blocks > 0 {
             Rc::make_mut(&mut self.blocks).drain(..blocks);
         }
-        blocks * CHUNK * CHUNK
+        let dropped = blocks * CHUNK * CHUNK;
+        self.full -= dropped;
+        dropped
     }
 
     /// Shares storage with `other` wherever the contents are equal. Two items that are the `same` must be

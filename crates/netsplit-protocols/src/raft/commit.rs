@@ -21,8 +21,8 @@ impl Server {
         let lost = lost_members(ctx);
         // Dissertation §4.2.2: a leader that has removed itself does not count itself.
         let stored = |id| if lost.contains(id) { LogIndex::NONE } else { leadership.of(id).match_index };
-        let on_majority = self.quorum(ctx).reached(stored);
-        if on_majority <= self.commit_index || leadership.syncing(ctx).is_some() {
+        let Some(on_majority) = self.quorum(ctx).reached_above(self.commit_index, stored) else { return };
+        if leadership.syncing(ctx).is_some() {
             return;
         }
         let (own_term, me) = (ctx.disk().current_term, node(ctx.me()));

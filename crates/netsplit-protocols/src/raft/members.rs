@@ -113,6 +113,19 @@ impl Quorum {
         self.lacking(servers).is_none()
     }
 
+    /// The largest value that a quorum has reached, if that is above `floor`. Usually it is not, which is quick to see.
+    pub(super) fn reached_above<T: Copy + Ord + Default>(
+        &self,
+        floor: T,
+        value: impl Fn(NodeId) -> T,
+    ) -> Option<T> {
+        let voters = self.old.map_or(self.new.of, |old| old.of.union(self.new.of));
+        let above = ServerSet::from_iter(voters.iter().filter(|id| value(*id) > floor));
+        let among = |Majority { of, needed }| Majority { of: of.intersection(above), needed };
+        let ahead = Self { new: among(self.new), old: self.old.map(among) };
+        self.is_met_by(above).then(|| ahead.reached(value)).filter(|reached| *reached > floor)
+    }
+
     /// The largest value that a quorum has reached.
     pub(super) fn reached<T: Copy + Ord + Default>(&self, value: impl Fn(NodeId) -> T) -> T {
         let by =

@@ -55,11 +55,11 @@ impl Committed {
     pub(super) fn check(&mut self, step: &Change<'_>, report: &mut Report<'_>) {
         self.follow_reign(step, report);
         self.follow_disk(step);
-        self.establish(step, report);
+        self.establish(step, false, report);
         // In one event, a leader can commit under one configuration and append the next.
         if let Some(reign) = self.reigns.get_mut(&step.id).filter(|reign| reign.members != step.members) {
             reign.members = step.members;
-            self.establish(step, report);
+            self.establish(step, true, report);
         }
         self.check_belief(step, report);
     }
@@ -134,22 +134,24 @@ impl Committed {
     }
 
     /// Records the entries that this step committed, and checks that every leader of a higher term already has them.
-    fn establish(&mut self, step: &Change<'_>, report: &mut Report<'_>) {
+    fn establish(&mut self, step: &Change<'_>, has_new_members: bool, report: &mut Report<'_>) {
         for (leader, reign) in &self.reigns {
-            let reached = reign.members.quorum().reached(|id| reign.durable[usize::from(id.index())]);
-            let known = self.facts.last_index();
+            let (known, durable) =
+                (self.facts.last_index(), |id: NodeId| reign.durable[usize::from(id.index())]);
+            // A quorum can be new only if this server has joined it, or has changed who counts.
+            if durable(step.id) <= known && !has_new_members {
+                continue;
+            }
+            let Some(reached) = reign.members.quorum().reached_above(known, durable) else { continue };
             let log = &step.world.disk(*leader).log;
             for index in known.up_to(reached) {
                 let hash = log.hash_at(index).unwrap_or_default();
                 self.facts.push(Fact { by: reign.term, hash });
             }
-            if reached > known {
-                report.tested(property::LEADER_COMPLETENESS);
-                let later = self.reigns.iter().filter(|(_, other)| other.term > reign.term);
-                for (other, later) in later {
-                    let log = &step.world.disk(*other).log;
-                    self.check_complete(*other, later.term, log, reached, report);
-                }
+            report.tested(property::LEADER_COMPLETENESS);
+            for (other, later) in self.reigns.iter().filter(|(_, other)| other.term > reign.term) {
+                let log = &step.world.disk(*other).log;
+                self.check_complete(*other, later.term, log, reached, report);
             }
         }
     }
