@@ -5,6 +5,7 @@ use std::sync::Arc;
 use crate::causal::{Causality, Variant};
 use crate::history::History;
 use crate::linear;
+use crate::model::Model;
 use crate::regular::Regularity;
 use crate::sequential::SequentialSearch;
 use crate::session::{Guarantee, SessionSearch, Sessions};
@@ -41,12 +42,8 @@ pub fn begin_with(
     budget: Budget,
 ) -> Box<dyn Search> {
     let guarantee = match what {
-        Consistency::Linearizable(model) => {
-            return Box::new(linear::Linearizability::new(model, &history, budget));
-        }
-        Consistency::Regular(model) => {
-            return Box::new(Regularity::new(model, history, sessions, budget));
-        }
+        Consistency::Linearizable(model) => return begin_linearizable(model, &history, budget),
+        Consistency::Regular(model) => return begin_regular(model, history, sessions, budget),
         Consistency::Sequential(model) => {
             return Box::new(SequentialSearch::new(model, history, budget));
         }
@@ -59,6 +56,23 @@ pub fn begin_with(
         Consistency::WritesFollowReads => Guarantee::WritesFollowReads,
     };
     Box::new(SessionSearch::new(guarantee, history, sessions.clone(), budget))
+}
+
+/// One case of [`begin_with`], for a caller that must not link the other checkers.
+#[doc(hidden)]
+pub fn begin_linearizable(model: Model, history: &History, budget: Budget) -> Box<dyn Search> {
+    Box::new(linear::Linearizability::new(model, history, budget))
+}
+
+/// Another such case.
+#[doc(hidden)]
+pub fn begin_regular(
+    model: Model,
+    history: Arc<History>,
+    sessions: &Sessions,
+    budget: Budget,
+) -> Box<dyn Search> {
+    Box::new(Regularity::new(model, history, sessions, budget))
 }
 
 /// Runs a check to completion.

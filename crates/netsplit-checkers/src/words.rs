@@ -274,6 +274,7 @@ fn precedes(names: &dyn Names, history: &History, first: Row, then: Row, why: Wh
 }
 
 fn begun(sentence: &str) -> String {
+    // Every sentence begins with an ASCII letter or a value, and Unicode's table would add 5 kB to every lab.
     let mut letters = sentence.chars();
-    letters.next().map(|first| first.to_uppercase().chain(letters).collect()).unwrap_or_default()
+    letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).collect()
 }

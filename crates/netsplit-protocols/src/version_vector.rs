@@ -122,7 +122,7 @@ impl VersionVector {
         let own = left.iter().map(|dot| Dot { counter: dot.counter.max(other.counter(dot.actor)), ..*dot });
         let theirs = right.iter().filter(|dot| self.counter(dot.actor) == 0).copied();
         let mut dots: Vec<Dot> = own.chain(theirs).collect();
-        dots.sort_unstable();
+        tiny_sort::stable::sort(&mut dots);
         Self(Some(dots.into()))
     }
 }
@@ -220,7 +220,13 @@ impl<T> Siblings<T> {
     }
 
     fn has_or_follows(&self, version: &Version<T>) -> bool {
-        self.versions().iter().any(|own| own.dot == version.dot || own.follows(version))
+        // Usually it has it, and comparing dots is much cheaper than searching each past.
+        self.versions().iter().any(|own| own.dot == version.dot) || self.overtakes(version)
+    }
+
+    /// Whether some version in this set follows `version`.
+    fn overtakes(&self, version: &Version<T>) -> bool {
+        self.versions().iter().any(|own| own.follows(version))
     }
 
     /// Whether both sets share the same allocation.
@@ -260,11 +266,6 @@ impl<T: Clone> Siblings<T> {
         let mut versions: Vec<_> = own.chain(theirs).cloned().collect();
         versions.sort_unstable_by_key(|version| version.dot);
         Self(Some(versions.into()), Cell::Dotted)
-    }
-
-    /// Whether some version in this set follows `version`.
-    fn overtakes(&self, version: &Version<T>) -> bool {
-        self.versions().iter().any(|own| own.follows(version))
     }
 }
 

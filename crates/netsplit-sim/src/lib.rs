@@ -65,7 +65,6 @@ mod queue;
 pub mod random;
 pub mod run;
 pub mod setup;
-mod sorted;
 pub mod telemetry;
 pub mod time;
 #[doc(hidden)]

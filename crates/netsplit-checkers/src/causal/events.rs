@@ -99,7 +99,9 @@ pub(crate) fn answers(history: &History) -> Vec<Row> {
     let mut rows: Vec<Row> = (0..operations.len())
         .filter(|row| happened(&operations[*row]) && found(&operations[*row]).is_some())
         .collect();
-    rows.sort_by_key(|row| (operations[*row].returned.as_ref().map(|(at, _)| *at), *row));
+    tiny_sort::stable::sort_by_key(&mut rows, |row| {
+        (operations[*row].returned.as_ref().map(|(at, _)| *at), *row)
+    });
     rows
 }
 

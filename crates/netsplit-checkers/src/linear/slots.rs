@@ -18,7 +18,7 @@ impl Slots {
     pub fn new(timeline: &Timeline) -> Self {
         let answered = timeline.ops.iter().enumerate().filter(|(_, op)| op.ended.is_some());
         let mut calls: Vec<(Stage, OpId)> = answered.map(|(id, op)| (op.called, id)).collect();
-        calls.sort_unstable();
+        tiny_sort::stable::sort(&mut calls);
         let mut slots = Self { users: Vec::new(), of: vec![0; timeline.ops.len()], calls: Vec::new() };
         let mut free = std::collections::BTreeSet::new();
         let mut ended = 0;

@@ -181,6 +181,6 @@ fn events(operations: &[(Row, &Operation)], touches: &[Touch]) -> Vec<(Time, u8,
         events.push((operation.called, calls[id], 2 * id));
         events.extend(end(operation).map(|end| (end, returns[id], 2 * id + 1)));
     }
-    events.sort_unstable();
+    tiny_sort::stable::sort(&mut events);
     events
 }

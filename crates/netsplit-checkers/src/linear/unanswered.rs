@@ -27,7 +27,7 @@ impl Unanswered {
         }
         let mut unanswered = Self::default();
         for mut ops in kinds.into_values() {
-            ops.sort_by_key(|op| timeline.ops[*op].called);
+            tiny_sort::stable::sort_by_key(&mut ops, |op| timeline.ops[*op].called);
             let from = unanswered.ops.len();
             unanswered.places.extend(ops.iter().enumerate().map(|(at, op)| (*op, from + at)));
             unanswered.ops.append(&mut ops);

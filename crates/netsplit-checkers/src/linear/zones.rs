@@ -35,7 +35,7 @@ pub(super) fn apply(model: Model, timeline: &Timeline) -> bool {
             }
             _ => false,
         });
-    written.sort_unstable();
+    tiny_sort::stable::sort(&mut written);
     plain && written.windows(2).all(|pair| pair[0] != pair[1])
 }
 
@@ -61,7 +61,7 @@ pub(super) fn order(timeline: &Timeline) -> Option<Vec<OpId>> {
         line.push((instant(&cluster, &forward)?, 0, cluster));
     }
     line.extend(forward.into_iter().map(|cluster| (cluster.ended, 1, cluster)));
-    line.sort_by_key(|(time, rank, _)| (*time, *rank));
+    tiny_sort::stable::sort_by_key(&mut line, |(time, rank, _)| (*time, *rank));
     Some(line.into_iter().flat_map(|(_, _, cluster)| cluster.in_order(timeline)).collect())
 }
 
@@ -109,14 +109,14 @@ impl Cluster {
     }
 
     fn in_order(mut self, timeline: &Timeline) -> impl Iterator<Item = OpId> {
-        self.reads.sort_by_key(|read| timeline.ops[*read].called);
+        tiny_sort::stable::sort_by_key(&mut self.reads, |read| timeline.ops[*read].called);
         self.write.into_iter().chain(self.reads)
     }
 }
 
 /// Sorts the forward zones. Returns `None` if any overlap.
 fn apart(mut forward: Vec<Cluster>) -> Option<Vec<Cluster>> {
-    forward.sort_by_key(|cluster| cluster.ended);
+    tiny_sort::stable::sort_by_key(&mut forward, |cluster| cluster.ended);
     let apart = forward.windows(2).all(|pair| pair[0].called < pair[1].ended);
     apart.then_some(forward)
 }

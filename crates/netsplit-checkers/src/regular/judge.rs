@@ -49,7 +49,7 @@ impl ReadCheck {
         let operations = history.operations();
         let is_read = |row: &Row| operations[*row].request == Request::Read && happened(&operations[*row]);
         let mut reads: Vec<Row> = (0..operations.len()).filter(is_read).collect();
-        reads.sort_by_key(|row| std::cmp::Reverse((operations[*row].called, *row)));
+        tiny_sort::stable::sort_by_key(&mut reads, |row| std::cmp::Reverse((operations[*row].called, *row)));
         let ended = writes.0.iter().map(|(key, of_key)| (*key, Ended::of(history, of_key))).collect();
         Self { model, sessions, writes, reads, ended, found: None }
     }
@@ -101,7 +101,7 @@ impl Ended {
             operation.returned.as_ref().filter(|_| happened(operation)).map(|(end, _)| (*end, id))
         };
         let mut by_end: Vec<(Time, WriteId)> = of_key.all.iter().enumerate().filter_map(end).collect();
-        by_end.sort_unstable();
+        tiny_sort::stable::sort(&mut by_end);
         Self { by_end, count: 0, before: WriteSet::default(), latest: Vec::new() }
     }
 

@@ -34,7 +34,9 @@ struct Memory {
 impl OverwriteScan {
     pub fn new(history: &History, sessions: Sessions, writes: Writes) -> Self {
         let mut rows: Vec<Row> = (0..history.operations().len()).collect();
-        rows.sort_by_key(|row| std::cmp::Reverse((history.operations()[*row].called, *row)));
+        tiny_sort::stable::sort_by_key(&mut rows, |row| {
+            std::cmp::Reverse((history.operations()[*row].called, *row))
+        });
         Self {
             writes,
             sessions,

@@ -33,7 +33,7 @@ impl ProofBuilder<'_> {
             rows.extend(self.written(read).into_iter().flatten().map(|write| self.row(write)));
         }
         rows.push(read);
-        rows.sort_unstable();
+        tiny_sort::stable::sort(&mut rows);
         rows.dedup();
         Witness { rows, stuck: read, reasons: vec![reason], best: Order::default() }
     }

@@ -54,7 +54,9 @@ impl SequentialSearch {
         let model = model.of_one_value();
         let operations = history.operations();
         let mut answers: Vec<Row> = (0..operations.len()).filter(|row| happened(&operations[*row])).collect();
-        answers.sort_by_key(|row| (operations[*row].returned.as_ref().map(|(at, _)| *at), *row));
+        tiny_sort::stable::sort_by_key(&mut answers, |row| {
+            (operations[*row].returned.as_ref().map(|(at, _)| *at), *row)
+        });
         let attempt = Attempt::new(model, &history, &answers, &BTreeSet::new());
         Self { model, history, budget, answers, attempt, steps: 0, stage: Stage::Judging }
     }
@@ -151,7 +153,7 @@ impl SequentialSearch {
         if let Some((mut rows, _)) = failed.contradiction() {
             // Drop everything that the contradiction does not need up front.
             rows.extend(rows.binary_search(&stuck).err().map(|_| stuck));
-            rows.sort_unstable();
+            tiny_sort::stable::sort(&mut rows);
             let rows: BTreeSet<Row> =
                 Events::in_context(&self.history, &Sessions::default(), rows).into_iter().collect();
             units.retain(|unit| unit.iter().all(|row| rows.contains(row)));

@@ -20,7 +20,7 @@ impl Follows {
         let past = |event: EventId| -> u64 {
             (0..events.chains.len()).map(|chain| u64::from(clocks.count(event, chain))).sum()
         };
-        order.sort_by_key(|event| past(*event));
+        tiny_sort::stable::sort_by_key(&mut order, |event| past(*event));
         for event in order {
             let previous = events.all[event].previous;
             let mut set = previous.map_or_else(|| vec![0; words], |previous| sets[previous].clone());

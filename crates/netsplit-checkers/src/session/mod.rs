@@ -61,7 +61,7 @@ impl Sessions {
         }
         let mut sessions: Vec<_> = sessions.into_values().collect();
         for rows in &mut sessions {
-            rows.sort_by_key(|row| (history.operations()[*row].called, *row));
+            tiny_sort::stable::sort_by_key(rows, |row| (history.operations()[*row].called, *row));
         }
         sessions
     }

@@ -6,6 +6,7 @@
 //! | parameters and flaws: the form's table, and the values that servers use | `params.rs` |
 //! | a client that sends requests, follows redirects, retries and times out | `client.rs` |
 //! | a last-write-wins store | `store.rs` |
+//! | what the replicas of a store hold | `replicas.rs` |
 //! | the key-value state that operations are executed on | `key_values.rs` |
 //! | a long vector that is cheap to clone | `cow_vec.rs` |
 //! | booting a run | `boots.rs` |
@@ -29,6 +30,9 @@ pub(crate) mod params;
 pub(crate) mod past;
 pub(crate) mod prelude;
 pub(crate) mod questions;
+mod replicas;
 pub(crate) mod shown;
 pub(crate) mod store;
 pub(crate) mod tables;
+
+pub(crate) use replicas::replicas;

@@ -96,7 +96,7 @@ pub(super) fn noted(object: &Object) -> u64 {
 /// The values of all siblings, in ascending order.
 pub fn numbers(object: &Object) -> Vec<i64> {
     let mut numbers: Vec<i64> = live(object).iter().map(|version| version.value.number).collect();
-    numbers.sort_unstable();
+    tiny_sort::stable::sort(&mut numbers);
     numbers
 }
 

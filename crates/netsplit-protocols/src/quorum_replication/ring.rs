@@ -63,7 +63,7 @@ impl Ring {
         let token = |owner, number| Token { at: Position::of_token(ring, owner, number), owner };
         let tokens_of = |owner| (0..virtual_nodes).map(move |number| token(owner, number));
         let mut tokens: Vec<Token> = members.iter().flat_map(tokens_of).collect();
-        tokens.sort_unstable();
+        tiny_sort::stable::sort(&mut tokens);
         Self { tokens, placement: None }
     }
 

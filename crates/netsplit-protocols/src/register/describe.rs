@@ -21,6 +21,7 @@ use super::message::Message;
 use super::message::kind;
 use super::server::Server;
 use super::{Register, questions, views};
+use crate::kit;
 use crate::kit::shown::{counted_side, servers_among};
 
 impl Describe for Register {
@@ -100,9 +101,8 @@ impl Describe for Register {
     fn replicas(world: &World<Self>) -> Replicas {
         let kind = world.config().kind;
         let up = || world.topology().servers().filter(|id| world.server(*id).is_some());
-        let keys: BTreeSet<u32> = up().flat_map(|id| world.disk(id).store.keys().copied()).collect();
-        let held = |key: u32| up().map(|id| (id, world.disk(id).state(key, kind).numbers())).collect();
-        keys.into_iter().map(|key| (key, held(key))).collect()
+        let keys = up().flat_map(|id| world.disk(id).store.keys().copied());
+        kit::replicas(keys, |key| up().map(move |id| (id, world.disk(id).state(key, kind).numbers())))
     }
 
     fn questions(world: &World<Self>, run: &dyn Run, about: Subject) -> Vec<Question> {

@@ -143,7 +143,7 @@ impl Control {
             let is_list = !matches!(knob.values, Values::Designs(_));
             if is_list && !values.contains(&current) {
                 values.push(current.clone());
-                values.sort_by_key(count);
+                tiny_sort::stable::sort_by_key(&mut values, count);
             }
             let choice = |value: ParamValue| Choice {
                 text: match &value {

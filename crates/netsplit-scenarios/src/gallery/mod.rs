@@ -89,8 +89,7 @@ pub(crate) fn nearest(name: &str) -> Vec<&'static str> {
 pub(crate) fn nearest_of(name: &str, known: impl Iterator<Item = &'static str>) -> Vec<&'static str> {
     const MOST: usize = 3;
     let name: String = name.chars().take(80).collect();
-    let mut nearest: Vec<&str> = known.collect();
-    nearest.sort_by_cached_key(|known| strsim::levenshtein(known, &name));
-    nearest.truncate(MOST);
-    nearest
+    let mut distances = Vec::from_iter(known.map(|known| (strsim::levenshtein(known, &name), known)));
+    tiny_sort::stable::sort_by_key(&mut distances, |(distance, _)| *distance);
+    distances.into_iter().take(MOST).map(|(_, known)| known).collect()
 }

@@ -118,12 +118,15 @@ pub fn differing(replicas: &Replicas) -> Vec<u32> {
 /// The values that the replicas hold. A replica without one has what a delete leaves.
 #[doc(hidden)]
 pub fn finals(replicas: &Replicas) -> Finals {
-    let values = |held: &Vec<i64>| {
-        Vec::from_iter(
-            held.iter().copied().map(Value::Number).chain(held.is_empty().then_some(Value::Absent)),
-        )
-    };
-    Finals(replicas.iter().map(|(key, held)| (Key(*key), held.values().flat_map(values).collect())).collect())
+    let mut finals = Finals(BTreeMap::new());
+    for (key, held) in replicas {
+        let values = finals.0.entry(Key(*key)).or_default();
+        for numbers in held.values() {
+            values.extend(numbers.iter().copied().map(Value::Number));
+            values.extend(numbers.is_empty().then_some(Value::Absent));
+        }
+    }
+    finals
 }
 
 /// One operation of a [`history()`], as known after step `by`.

@@ -17,7 +17,7 @@ pub(super) fn checked(
     topology: Topology,
 ) -> Result<Vec<Scheduled>, BadIntervention> {
     script.iter().try_for_each(|line| line.what.check(topology))?;
-    script.sort_by_key(|entry| (entry.at, entry.rank));
+    tiny_sort::stable::sort_by_key(&mut script, |entry| (entry.at, entry.rank));
     Ok(script)
 }
 

@@ -8,7 +8,6 @@ use crate::extension::{FaultRule, Target};
 use crate::id::{NodeId, WallId};
 use crate::intervention::Scheduled;
 use crate::leader;
-use crate::sorted::sorted;
 use crate::time::SimTime;
 
 use super::timeline::Timeline;
@@ -37,7 +36,8 @@ impl Strikes {
         for (rule, fault) in rules.iter().enumerate() {
             all.extend(fault.times(until).map(|at| Strike { at, rule }));
         }
-        Self { all: sorted(all).into(), added: 0 }
+        tiny_sort::stable::sort(&mut all);
+        Self { all: all.into(), added: 0 }
     }
 
     /// The time of the first strike that has no entries yet.

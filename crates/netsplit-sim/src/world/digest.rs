@@ -1,7 +1,6 @@
 //! The digest of a world, covering every step so far and all state that can still affect the run.
 
 use crate::encode::{Digest, Encode, Encoder};
-use crate::sorted::sorted;
 
 use super::flight::{Flight, by_identity};
 use super::kernel::{Kernel, Pending};
@@ -70,7 +69,8 @@ impl Kernel {
             flight.encode(out);
         }
         (requests.len() as u64).encode(out);
-        for request in sorted(requests) {
+        tiny_sort::stable::sort(&mut requests);
+        for request in requests {
             request.encode(out);
         }
     }

@@ -4,7 +4,6 @@ use crate::encode::{Encode, Encoder};
 use crate::event::{Fate, Sent};
 use crate::id::{MessageId, NodeId, Step};
 use crate::run::FlightView;
-use crate::sorted::sorted;
 use crate::time::SimTime;
 
 use super::payload::Payload;
@@ -82,9 +81,9 @@ impl Flight {
 }
 
 /// Sorts flights by id.
-pub(super) fn by_identity(flights: Vec<&Flight>) -> impl Iterator<Item = &Flight> {
-    let order = sorted(flights.iter().map(|flight| flight.id).zip(0..flights.len()).collect());
-    order.into_iter().map(move |(_, index)| flights[index])
+pub(super) fn by_identity(mut flights: Vec<&Flight>) -> impl Iterator<Item = &Flight> {
+    tiny_sort::stable::sort_by_key(&mut flights, |flight| flight.id);
+    flights.into_iter()
 }
 
 impl Encode for Flight {

@@ -68,7 +68,7 @@ impl LastWrites {
             kept = (0..rows.len()).collect();
         } else {
             kept.extend(reads_of(&kept, rows, step));
-            kept.sort_unstable();
+            tiny_sort::stable::sort(&mut kept);
         }
         let operations = kept.iter().map(|position| judge::operation(&rows[*position], step)).collect();
         Self {

@@ -26,7 +26,7 @@ pub(super) fn answer(run: &dyn Run, record: &RunRecord, check: Option<HistoryChe
     let is_script = code::param(&record.scenario).is_some();
     let mut findings = if is_script { [properties, of_clients] } else { [of_clients, properties] }.concat();
     findings.extend(replicas);
-    findings.sort_by_key(|finding| finding.status);
+    tiny_sort::stable::sort_by_key(&mut findings, |finding| finding.status);
     if let Some(worst) = findings.first_mut().filter(|worst| worst.status == Status::Failed) {
         worst.explanation.extend(assumed_away(run, record));
         return Answer { verdict: worst.clone(), findings };

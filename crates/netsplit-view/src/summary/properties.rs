@@ -21,7 +21,7 @@ pub(super) fn findings(run: &dyn Run, scenario: &Scenario) -> Vec<Finding> {
         Some(finding)
     });
     let mut findings = Vec::from_iter(all);
-    findings.sort_by_key(|finding| finding.moment);
+    tiny_sort::stable::sort_by_key(&mut findings, |finding| finding.moment);
     findings
 }
 

@@ -120,9 +120,9 @@ impl Window {
     pub fn zoomed(self, x: f64, factor: f64, until: SimTime) -> Self {
         const SHORTEST: f64 = 1e6;
         let longest = (until.0 as f64).max(SHORTEST);
-        let length = (self.to.since(self.from).0 as f64 * factor).clamp(SHORTEST, longest);
+        let length = (self.to.since(self.from).0 as f64 * factor).max(SHORTEST).min(longest);
         let start = self.at(x).0 as f64 - length * x.clamp(0.0, 1_000.0) / 1_000.0;
-        let from = start.clamp(0.0, longest - length);
+        let from = start.max(0.0).min(longest - length);
         Self { from: SimTime(from as u64), to: SimTime((from + length) as u64) }
     }
 

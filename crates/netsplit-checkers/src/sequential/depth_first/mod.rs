@@ -186,7 +186,7 @@ impl DepthFirstSearch {
         let mut candidates: Vec<(usize, usize)> = (0..self.done.len())
             .filter_map(|process| self.next(process).filter(|op| may(op)).map(|op| (op.rank, process)))
             .collect();
-        candidates.sort_unstable_by(|one, other| other.cmp(one));
+        tiny_sort::stable::sort_by(&mut candidates, |one, other| other.cmp(one));
         candidates.into_iter().map(|(_, process)| process).collect()
     }
 

@@ -1,6 +1,6 @@
 //! The view of the whole store: what a side of a wall can serve, and what the replicas hold.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use netsplit_sim::describe::Replicas;
 use netsplit_sim::describe::state_facts::{SideFacts, SideWords};
@@ -8,6 +8,7 @@ use netsplit_sim::id::{NodeId, OrderName};
 use netsplit_sim::world::World;
 use netsplit_words::say;
 
+use crate::kit;
 use crate::quorum::ServerSet;
 use crate::quorum_replication::about::order;
 use crate::quorum_replication::config::{Config, Quorum};
@@ -109,14 +110,12 @@ pub(in crate::quorum_replication) fn replicas<V: Variant>(world: &World<V>) -> R
     let Some((_, judge)) = servers().next() else { return Replicas::new() };
     let config = V::config(world.config());
     let kept = |id, server| super::server::kept(config, server, world.disk(id));
-    let keys: BTreeSet<u32> =
-        servers().flat_map(|(id, server)| kept(id, server).store.iter().map(|(key, _)| key)).collect();
-    let held = |key: u32| {
+    let keys = servers().flat_map(|(id, server)| kept(id, server).store.iter().map(|(key, _)| key));
+    kit::replicas(keys, |key| {
         let homes = judge.ring.homes(key, config.n);
-        let up = servers().filter(|(id, _)| homes.contains(*id));
-        up.map(|(id, server)| (id, numbers(&kept(id, server).store.get(key)))).collect::<BTreeMap<_, _>>()
-    };
-    keys.into_iter().map(|key| (key, held(key))).collect()
+        let up = servers().filter(move |(id, _)| homes.contains(*id));
+        up.map(move |(id, server)| (id, numbers(&kept(id, server).store.get(key))))
+    })
 }
 
 /// An order as a menu shows it, if its name does not say enough.

@@ -20,7 +20,7 @@ pub(super) fn panel(config: &Config, id: NodeId, ring: &Ring, store: &Store) -> 
         own: token.owner == id,
     });
     let mut keys: Vec<u32> = store.iter().map(|(key, _)| key).take(MOST_KEYS).collect();
-    keys.sort_unstable_by_key(|key| Position::of_key(*key));
+    tiny_sort::stable::sort_by_key(&mut keys, |key| Position::of_key(*key));
     let keys = keys.into_iter().map(|key| RingKey {
         at: Position::of_key(key).ppm(),
         label: shown_key(key),

@@ -140,7 +140,7 @@ fn settings(config: &Config, options: &Options, kept: &Kept) -> Vec<Field> {
 fn in_a_line(store: &Store) -> String {
     let mut pairs: Vec<(u32, String)> =
         store.iter().take(MOST_ROWS).map(|(key, object)| (key, shown_object(object))).collect();
-    pairs.sort_unstable();
+    tiny_sort::stable::sort(&mut pairs);
     let pairs: Vec<String> =
         pairs.into_iter().map(|(key, object)| format!("{} = {object}", shown_key(key))).collect();
     if pairs.is_empty() { say!("nothing").to_owned() } else { pairs.join(", ") }
@@ -166,7 +166,7 @@ fn volatile(server: &Server) -> Vec<Field> {
 
 fn sorted(store: &Store) -> Vec<u32> {
     let mut keys: Vec<u32> = store.iter().map(|(key, _)| key).collect();
-    keys.sort_unstable();
+    tiny_sort::stable::sort(&mut keys);
     keys
 }
 

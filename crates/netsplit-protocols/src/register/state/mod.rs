@@ -155,7 +155,7 @@ impl State {
                 [only] => Reading::One(Value::Number(only.value)),
                 several => {
                     let mut values: Vec<i64> = several.iter().map(|version| version.value).collect();
-                    values.sort_unstable();
+                    tiny_sort::stable::sort(&mut values);
                     Reading::Many(values.into())
                 }
             },

@@ -22,7 +22,7 @@ impl OrSet {
     /// The elements in ascending order, each once.
     pub fn elements(&self) -> Vec<i64> {
         let mut elements: Vec<i64> = self.elements.iter().map(|(_, element)| *element).collect();
-        elements.sort_unstable();
+        tiny_sort::stable::sort(&mut elements);
         elements.dedup();
         elements
     }

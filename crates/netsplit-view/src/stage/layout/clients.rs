@@ -24,7 +24,7 @@ pub(super) fn places(topology: Topology, homes: &[Option<NodeId>], servers: &[Po
     }
     let mut places = wanted.clone();
     for (side, members) in sides.iter_mut().enumerate() {
-        members.sort_by(|&a, &b| wanted[a].y.total_cmp(&wanted[b].y));
+        tiny_sort::stable::sort_by(members, |&a, &b| wanted[a].y.total_cmp(&wanted[b].y));
         spread(members, side == 1, &wanted, &mut places);
     }
     places

@@ -284,7 +284,7 @@ impl Layout {
         let largest = if largest >= 15.0 { largest.max(LEAST_WITH_CAPTION) } else { largest };
         // More clients than this stand in several columns, closer to the servers.
         let most = if self.drawn_clients().count() > 6 { 34.0 } else { 42.0 };
-        let node = (gap * 0.33).min(largest).clamp(7.0, most);
+        let node = (gap * 0.33).min(largest).min(most).max(7.0);
         // At the sides of the ellipse a server's cells must fit above its lower neighbour.
         let cell = (node * 0.7).clamp(14.0, 25.0);
         // A row of cells, its margins and the neighbour's role letter do not shrink with the servers, because

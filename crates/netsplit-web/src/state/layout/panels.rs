@@ -75,5 +75,5 @@ fn sheet_width(layout: &Layout, content: Content) -> f64 {
         (_, true) => (0.46, 280.0, 420.0),
         (_, false) => (0.36, 320.0, 560.0),
     };
-    (share * layout.width).clamp(least, most).min(layout.width - LEAST_STAGE_WIDTH)
+    (share * layout.width).max(least).min(most).min(layout.width - LEAST_STAGE_WIDTH)
 }
