@@ -3,7 +3,7 @@
 //   <script async src="https://example.org/netsplit/embed.js"></script>
 //   <netsplit-lab scenario="raft/minority-leader" step="300"><img src="poster.svg" alt="…"></netsplit-lab>
 //
-// What the element contains is its poster: it stands there in print, without scripts, and until the lab is ready;
+// What the element contains is its poster: it stands there in print, without scripts, and until the lab runs;
 // poster="lab-{theme}.svg" is another one for the screen, in the host's theme. The lab itself is a frame that is
 // fetched when it comes near the viewport and pauses when it leaves it.
 // A link such as <a href="do:heal">, or an element with data-netsplit="heal", acts on the nearest lab.
@@ -30,7 +30,7 @@
     img, ::slotted(*) { display: block; width: 100%; height: 100%; object-fit: contain; margin: 0 }
     a { position: absolute; inset: auto 0 0; padding: 8px; text-align: center; color: LinkText; background: Canvas }
     .paper { display: none }
-    .live iframe { visibility: visible }
+    .live iframe, .still iframe { visibility: visible }
     .live .poster { visibility: hidden }
     @media (max-width: 520px) { :host { aspect-ratio: 3 / 4 } }
     @media print {
@@ -262,6 +262,7 @@
     /** @param {any} message */
     hear(message) {
       if (message.subject === 'lti.frameResize' && message.height > 0) this.#grow(message.height);
+      if (message.subject === 'netsplit.shown') this.#show(message.live);
       if (message.netsplit !== 1) return;
       if (message.type === 'answer') return this.#answer(message);
       if (message.type === 'ready') this.#begin();
@@ -278,6 +279,15 @@
       const { style, offsetHeight, clientHeight } = this;
       style.aspectRatio = 'auto';
       style.height = height + (getComputedStyle(this).boxSizing === 'border-box' ? offsetHeight - clientHeight : 0) + 'px';
+    }
+
+    /**
+     * A lab is shown before it is ready for calls. Its still picture is shown only for want of a poster.
+     * @param {boolean} isLive
+     */
+    #show(isLive) {
+      if (isLive) this.#box.className = 'live';
+      else if (!this.hasAttribute('poster') && !this.firstElementChild) this.#box.className = 'still';
     }
 
     #begin() {

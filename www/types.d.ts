@@ -9,11 +9,22 @@ interface Netsplit {
   unpack?(address: string): Response;
   /** Once zip/zip.js is loaded. */
   zip?(files: Record<string, Uint8Array>): Blob;
+  /** boot/link.js sets it. */
+  opening?: Promise<Opening>;
   setLink(href: string): void;
   setTheme(choice: string): void;
   words(): Promise<string> | undefined;
+  wordsFile(): string | undefined;
   fail(problem: Problem | string): void;
   failToLoad(part: string): void;
+}
+
+/** What the link will open. */
+interface Opening {
+  /** The splits that it needs first. A link that names something unknown can add anything. */
+  splits: unknown[];
+  /** The still picture of its lab. */
+  picture?: SVGElement;
 }
 
 /** What the overlay tells. */
@@ -27,6 +38,11 @@ declare var netsplit: Netsplit;
 
 /** esbuild puts it into boot/fetch_module.js. */
 declare const MAIN_MODULE_BYTES: number;
+/** The stems of the files of each split. The build writes it. */
+declare module 'split-files' {
+  const files: Record<string, string[]>;
+  export default files;
+}
 /** The smallest modules in base64, by file name. The build writes it. */
 declare module 'inlined-modules' {
   const modules: Record<string, string | undefined>;

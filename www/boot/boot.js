@@ -12,6 +12,7 @@
 //   netsplit.theme             the choice in force
 //   netsplit.words()           undefined for English; else a promise of the sentences of the reader's language, empty
 //                              if they cannot be had
+//   netsplit.wordsFile()       the file with those sentences, if there is one
 //   netsplit.failToLoad(part)  draw the overlay: a part that the page cannot start without did not arrive
 //   netsplit.requested         the addresses of the modules that were asked for; fetch_module.js adds to them
 (function () {
@@ -94,12 +95,20 @@
   // English stands in the module. Sentences in another language are a file beside the page, named in its head, or
   // an element if the page is one file.
   function fetchSentences() {
-    var wish = option('lang') || 'auto';
-    var code = (wish === 'auto' ? navigator.language || '' : wish).slice(0, 2);
-    var element = document.getElementById('netsplit-words-' + code);
-    var named = /** @type {HTMLMetaElement} */ (document.getElementsByName('words-' + code)[0]);
+    var element = document.getElementById('netsplit-words-' + language());
+    var file = wordsFile();
     if (element) sentences = Promise.resolve(element.textContent);
-    else if (named) sentences = fetch(named.content).then(textOf).catch(function () { return ''; });
+    else if (file) sentences = fetch(file).then(textOf).catch(function () { return ''; });
+  }
+
+  function language() {
+    var wish = option('lang') || 'auto';
+    return (wish === 'auto' ? navigator.language || '' : wish).slice(0, 2);
+  }
+
+  function wordsFile() {
+    var named = /** @type {HTMLMetaElement | undefined} */ (document.getElementsByName('words-' + language())[0]);
+    return named && named.content;
   }
 
   /** @param {Response} response */
@@ -432,6 +441,7 @@
     setLink: setLink,
     setTheme: setTheme,
     words: words,
+    wordsFile: wordsFile,
     fail: fail,
     failToLoad: failToLoad,
     requested: [],
@@ -439,8 +449,6 @@
   window.netsplit = netsplit;
 
   showTheme();
-  // Only then will the page show the cluster whose picture stands in the shell.
-  if (location.hash.length < 2 && !isEmbedded()) root.classList.add('is-bare');
   // Older Safari knows only `addListener`; there the theme simply stays as it was at the start.
   if (systemIsDark.addEventListener) systemIsDark.addEventListener('change', showTheme);
 

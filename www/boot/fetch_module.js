@@ -3,6 +3,7 @@
 // `cargo xtask build --release` bundles them with esbuild's `--inject`.
 
 import INLINED_MODULES from 'inlined-modules';
+import SPLIT_FILES from 'split-files';
 
 /** The workers of a search load the same script. */
 const IS_PAGE = 'document' in globalThis;
@@ -19,6 +20,20 @@ const ATTEMPTS = 3;
 const downloads = new Set();
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let watchdog;
+
+/** A file that is needed later waits this long at most for those that are needed first, in case one of them stalls. */
+const PRECEDENCE_MS = 2_000;
+
+/**
+ * The files that were requested together with the main module, by name, until the loader asks for them.
+ * @type {Map<string, Promise<WebAssembly.Module>>}
+ */
+const firstFiles = new Map();
+/**
+ * Settles once they have all arrived or failed.
+ * @type {Promise<unknown>}
+ */
+let firstFilesArrived = Promise.resolve();
 
 /** Resolves when the request before has been sent. */
 let turn = Promise.resolve();
@@ -39,26 +54,29 @@ function nextTask() {
 }
 
 /**
+ * The loader of parts only passes the result on to `instantiate`, so a part is compiled as soon as it arrives.
  * @param {string | URL} address
- * @returns {Promise<Response>}
+ * @returns {Promise<Response | WebAssembly.Module>}
  */
 async function fetchModule(address) {
-  const inlined = INLINED_MODULES[String(address).replace(/.*\//, '')];
-  if (inlined) return asModule(Uint8Array.from(atob(inlined), (byte) => byte.charCodeAt(0)));
+  const name = String(address).replace(/.*\//, '');
+  const first = firstFiles.get(name);
+  // After a failure, the loader's next call makes a new request.
+  firstFiles.delete(name);
+  if (first) return first;
+  if (INLINED_MODULES[name]) return compileInlined(name);
   if (IS_PAGE && netsplit.unpack) return netsplit.unpack(String(address));
-  if (IS_PAGE) netsplit.requested.push(new URL(address, location.href).href);
-  // Requesting all files of a part in one task would block a slow phone.
-  turn = turn.then(nextTask);
-  await turn;
-  const response = await (String(address).endsWith('_bg.wasm') ? fetchMain(address) : fetchPart(address));
-  if (response.headers.get('Content-Type') === 'application/wasm') return response;
-  // Browsers compile a module while it arrives only if its host says that it is one, which some do not.
-  return asModule(response.body);
+  if (name.endsWith('_bg.wasm')) return asModule(await fetchMain(address));
+  return compileResponse(await fetchLater(address));
 }
 
-/** @param {BodyInit | null} body */
-function asModule(body) {
-  return new Response(body, { headers: { 'Content-Type': 'application/wasm' } });
+/**
+ * Browsers compile a module while it arrives only if its host says that it is one, which some do not.
+ * @param {Response} response
+ */
+function asModule(response) {
+  if (response.headers.get('Content-Type') === 'application/wasm') return response;
+  return new Response(response.body, { headers: { 'Content-Type': 'application/wasm' } });
 }
 
 /**
@@ -73,9 +91,36 @@ async function request(address, options) {
 
 /** @param {string | URL} address */
 async function fetchMain(address) {
-  const response = await request(address);
+  const coming = request(address);
+  if (IS_PAGE) firstFilesArrived = requestFirstFiles(new URL(address, location.href));
+  const response = await coming;
   if (IS_PAGE) showProgress(response.clone());
   return response;
+}
+
+/**
+ * Requests the files of the splits that the link needs first, which saves a round trip for each split.
+ * @param {URL} main
+ */
+async function requestFirstFiles(main) {
+  const splits = (await netsplit.opening)?.splits ?? [];
+  const stems = Object.entries(SPLIT_FILES).flatMap(([split, stems]) => (splits.includes(split) ? stems : []));
+  const names = [...new Set(stems)].map((stem) => `${stem}.wasm`);
+  for (const name of names.filter((it) => !INLINED_MODULES[it])) {
+    firstFiles.set(name, fetchPart(new URL(name, main)).then(compileResponse));
+  }
+  // The processor is idle until the main module has arrived.
+  for (const name of names.filter((it) => INLINED_MODULES[it])) firstFiles.set(name, compileInlined(name));
+  return Promise.allSettled(firstFiles.values());
+}
+
+/** @param {string | URL} address */
+async function fetchLater(address) {
+  await Promise.race([firstFilesArrived, new Promise((resolve) => setTimeout(resolve, PRECEDENCE_MS))]);
+  // Requesting all files of a part in one task would block a slow phone.
+  turn = turn.then(nextTask);
+  await turn;
+  return fetchPart(address);
 }
 
 /**
@@ -83,6 +128,7 @@ async function fetchMain(address) {
  * @param {string | URL} address
  */
 async function fetchPart(address) {
+  if (IS_PAGE) netsplit.requested.push(new URL(address, location.href).href);
   for (let attempt = 1; ; attempt += 1) {
     const download = new AbortController();
     downloads.add(download);
@@ -127,33 +173,51 @@ async function showProgress(response) {
   bar.removeAttribute('value');
 }
 
+/** @param {Response} response */
+async function compileResponse(response) {
+  const arriving = response.clone().arrayBuffer();
+  const streaming = WebAssembly.compileStreaming(asModule(response));
+  await Promise.race([arriving, streaming]);
+  return finishCompiling(response.url, streaming, arriving);
+}
+
+/**
+ * A lab needs dozens of these, too many to make a response for each.
+ * @param {string} name
+ */
+function compileInlined(name) {
+  const bytes = Uint8Array.from(atob(INLINED_MODULES[name] ?? ''), (byte) => byte.charCodeAt(0));
+  return finishCompiling(name, WebAssembly.compile(bytes), bytes);
+}
+
 /**
  * On a busy machine, WebKit sometimes never finishes with a module. So one that stalls is compiled again, and the
  * first result counts.
- * @param {Response} response
+ * @param {string} name
+ * @param {Promise<WebAssembly.Module>} firstAttempt
+ * @param {BufferSource | Promise<BufferSource>} bytes
  */
-async function compile(response) {
-  const arriving = response.clone().arrayBuffer();
-  const attempts = [WebAssembly.compileStreaming(response)];
-  await Promise.race([arriving, ...attempts]);
+async function finishCompiling(name, firstAttempt, bytes) {
+  const attempts = [firstAttempt];
   for (;;) {
     /** @type {Promise<undefined>} */
     const stalled = new Promise((resolve) => setTimeout(resolve, STALLED_AFTER_MS));
     const module = await Promise.race([...attempts, stalled]);
     if (module) return module;
-    if (attempts.length === ATTEMPTS) throw new Error(`Could not load ${response.url}: compiling it stalled`);
-    attempts.push(WebAssembly.compile(await arriving));
+    if (attempts.length === ATTEMPTS) throw new Error(`Could not load ${name}: compiling it stalled`);
+    attempts.push(WebAssembly.compile(await bytes));
   }
 }
 
 /**
  * Instantiation writes to the memory that all modules share, so it cannot be repeated. Done synchronously, it
  * cannot get lost either.
- * @param {Response | Promise<Response>} source
+ * @param {Response | Promise<Response | WebAssembly.Module>} source
  * @param {WebAssembly.Imports} imports
  */
 async function instantiate(source, imports) {
-  const module = await compile(await source);
+  const fetched = await source;
+  const module = fetched instanceof Response ? await compileResponse(fetched) : fetched;
   try {
     return { module, instance: new WebAssembly.Instance(module, imports) };
   } catch (error) {

@@ -1,12 +1,17 @@
-// Finds the box in which a lab's cluster will be drawn, before the module has loaded, and gives it to the shell as
-// --box-left, --box-top, --box-width and --box-height.
+// Shows the still picture of the link's lab, in the box in which the stage will draw the cluster. The shell gets that as
+// --box-left, --box-top, --box-width and --box-height, and the sizes of the nodes as --server-size and --client-size.
 //
 // The layout is a function in Rust. crates/netsplit-web/src/shell/stage_boxes.rs tabulates it into stage_boxes.html,
 // and tests that looking a window up as below gives the layout's own result.
-(() => {
+netsplit.opening?.then(({ picture }) => {
   const table = document.getElementById('stage-boxes');
   const shell = table?.parentElement;
-  if (!table || !shell) return;
+  const options = new URLSearchParams(location.search.replace(/&amp;/g, '&'));
+  const isEmbedded = options.get('embed') === '1';
+  shell?.classList.toggle('is-embedded', isEmbedded);
+  // The table does not know these layouts, and a page without an address opens a document of its own.
+  const isElsewhere = options.has('present') || options.has('zoom') || location.protocol === 'about:';
+  if (!table || !shell || !picture || isElsewhere) return;
 
   /**
    * @typedef {[number, number, number, number, number]} Row The least height, then the box's distances from the left, top, right and bottom.
@@ -14,8 +19,7 @@
    * @type {Record<string, { usual: [number, number], fine: Column[], coarse: Column[] }>}
    */
   const kinds = JSON.parse(table.textContent || '{}');
-  const options = new URLSearchParams(location.search.replace(/&amp;/g, '&'));
-  const kind = kinds[options.get('embed') === '1' ? 'embed' : 'page'];
+  const kind = kinds[(isEmbedded ? 'embed' : 'page') + ('logs' in picture.dataset ? ' with logs' : '')];
   /** @type {<T extends [number, ...unknown[]]>(entries: T[], size: number) => T} */
   const band = (entries, size) => entries.reduce((found, entry) => (entry[0] <= size ? entry : found));
 
@@ -28,9 +32,29 @@
     const [left, top, right, bottom] = distances.map((distance) => distance * scale);
     const box = { left, top, width: clientWidth - left - right, height: clientHeight - top - bottom };
     for (const [name, length] of Object.entries(box)) shell?.style.setProperty(`--box-${name}`, `${length}px`);
+    // As `Layout::sizes` does for a lab's few servers.
+    const room = Math.min(box.height * 0.1, box.width * 0.075) / scale;
+    const server = Math.min(room >= 15 ? Math.max(room, 20) : room, 42);
+    const client = Math.min(server * 0.7, server * 0.4 + 6);
+    shell?.style.setProperty('--server-size', String(server * scale));
+    shell?.style.setProperty('--client-size', String(client * scale));
   }
 
-  shell.classList.toggle('is-embedded', kind === kinds.embed);
+  /**
+   * embed.js hides its frame until there is something to see.
+   * @param {boolean} isLive
+   */
+  function tellHost(isLive) {
+    if (isEmbedded && parent !== window) parent.postMessage({ subject: 'netsplit.shown', live: isLive }, '*');
+  }
+
   place();
   addEventListener('resize', place);
-})();
+  picture.classList.add('is-shown');
+  shell.classList.add('has-picture');
+  tellHost(false);
+  new MutationObserver((_, observer) => {
+    observer.disconnect();
+    tellHost(true);
+  }).observe(/** @type {Node} */ (shell.parentNode), { childList: true });
+});

@@ -13,9 +13,10 @@ use std::sync::OnceLock;
 #[cfg(feature = "split")]
 pub use wasm_split_helpers as helpers;
 
-/// A table of functions that may not be loaded yet. Created by [`lazy!`] or [`eager!`].
+/// A table of functions that may not be loaded yet. Created by [`lazy!`].
 pub struct LazyPart<T: 'static> {
     name: &'static str,
+    split: &'static str,
     place: Place<T>,
 }
 
@@ -39,14 +40,18 @@ impl From<helpers::SplitLoaderError> for LoadFailed {
 }
 
 impl<T: Sync> LazyPart<T> {
-    /// Used by [`eager!`].
-    pub const fn in_main(name: &'static str, table: &'static T) -> Self {
-        Self { name, place: Place::Main(table) }
+    /// Used by [`lazy!`] in a build that is not split.
+    pub const fn in_main(name: &'static str, split: &'static str, table: &'static T) -> Self {
+        Self { name, split, place: Place::Main(table) }
     }
 
-    /// Used by [`lazy!`].
-    pub const fn split(name: &'static str, fetch: fn() -> Loading<&'static T>) -> Self {
-        Self { name, place: Place::Split { fetch, table: OnceLock::new() } }
+    /// Used by [`lazy!`] in a build that is split.
+    pub const fn in_split(
+        name: &'static str,
+        split: &'static str,
+        fetch: fn() -> Loading<&'static T>,
+    ) -> Self {
+        Self { name, split, place: Place::Split { fetch, table: OnceLock::new() } }
     }
 
     /// Returns the table if it is loaded. Does not start loading it.
@@ -63,6 +68,9 @@ pub trait AnyPart: Sync {
     /// The part's name, which identifies it in reports of failures.
     fn name(&self) -> &'static str;
 
+    /// The split that a release downloads it with.
+    fn split(&self) -> &'static str;
+
     /// Returns `None` if the part is loaded.
     fn missing(&'static self) -> Option<Missing>;
 
@@ -73,6 +81,10 @@ pub trait AnyPart: Sync {
 impl<T: Sync> AnyPart for LazyPart<T> {
     fn name(&self) -> &'static str {
         self.name
+    }
+
+    fn split(&self) -> &'static str {
+        self.split
     }
 
     fn missing(&'static self) -> Option<Missing> {
@@ -106,15 +118,6 @@ impl fmt::Debug for Missing {
     }
 }
 
-/// A [`LazyPart`] that stays in the main module: `eager!(name: Table = value)`.
-#[macro_export]
-macro_rules! eager {
-    ($name:ident $(in $split:ident)?: $table:ty = $value:expr) => {{
-        static TABLE: $table = $value;
-        $crate::LazyPart::in_main(stringify!($name), &TABLE)
-    }};
-}
-
 /// A [`LazyPart`] outside the main module: `lazy!(name in split: Table = value)`. Part names must be unique. Parts
 /// of the same split are downloaded together.
 #[cfg(feature = "split")]
@@ -126,12 +129,19 @@ macro_rules! lazy {
             static TABLE: $table = $value;
             Ok(&TABLE)
         }
-        $crate::LazyPart::split(stringify!($name), || Box::pin($name()))
+        $crate::LazyPart::in_split(stringify!($name), stringify!($split), || Box::pin($name()))
     }};
 }
 
+/// A [`LazyPart`] of a build that is not split: `lazy!(name in split: Table = value)`.
 #[cfg(not(feature = "split"))]
-pub use eager as lazy;
+#[macro_export]
+macro_rules! lazy {
+    ($name:ident in $split:ident: $table:ty = $value:expr) => {{
+        static TABLE: $table = $value;
+        $crate::LazyPart::in_main(stringify!($name), stringify!($split), &TABLE)
+    }};
+}
 
 #[cfg(test)]
 mod tests {
@@ -147,7 +157,7 @@ mod tests {
     #[test]
     fn a_part_is_missing_until_an_attempt_to_load_it_succeeds() {
         static IS_ONLINE: AtomicBool = AtomicBool::new(false);
-        static PART: LazyPart<u8> = LazyPart::split("seven", || {
+        static PART: LazyPart<u8> = LazyPart::in_split("seven", "numbers", || {
             Box::pin(async { IS_ONLINE.load(Ordering::Relaxed).then_some(&7).ok_or(LoadFailed) })
         });
         assert_eq!(PART.get(), Err(Missing(&PART)));
@@ -160,7 +170,7 @@ mod tests {
 
     #[test]
     fn a_part_of_the_main_module_is_there_without_loading() {
-        static PART: LazyPart<u8> = eager!(seven: u8 = 7);
+        static PART: LazyPart<u8> = LazyPart::in_main("seven", "numbers", &7);
         assert_eq!(PART.get(), Ok(&7));
     }
 }

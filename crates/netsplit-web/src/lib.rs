@@ -56,7 +56,7 @@ pub fn start() {
     let document = embed::inline::read().text;
     language::settle(|| {
         loading::when_possible(move || {
-            model::needs_to_open(&address::fragment(), document.as_deref()).map(|()| mount::start())
+            model::needs_to_start(&address::fragment(), document.as_deref()).map(|()| mount::start())
         });
     });
 }

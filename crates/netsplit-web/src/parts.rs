@@ -6,6 +6,12 @@
 //! module pulls it back in; `cargo xtask size` detects this. Put a new part into an existing split: code
 //! shared by several splits gets a file for each combination of them.
 
+use std::sync::Arc;
+
+use netsplit_checkers::history::History;
+use netsplit_checkers::search::{self, Budget, Search};
+use netsplit_checkers::session::Sessions;
+use netsplit_checkers::verdict::Consistency;
 use netsplit_parts::{AnyPart, LazyPart, Missing, lazy};
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::exercise::Exercise;
@@ -78,9 +84,6 @@ parts! {
         menu: fn(&StageController) -> Html = stage::overlay::opened,
         timeline: fn(&TransportProps, Drag) -> Html = transport::timeline::timeline,
         header_menu: fn(&AppHandle, &Model) -> Html = crate::shell::menu::menu,
-        lab: fn(&AppHandle) -> Html = stage::lab_control::lab_control,
-        lab_sentence: fn(&Model, Side) -> Option<Sentence> = stage::lab_note::lab_sentence,
-        place_wall: fn(&AppHandle) = stage::lab_note::place_wall,
         tray: fn(&AppHandle, &Model, &Layout) -> Html = crate::shell::tray::tray,
         text_view: fn(&Model) -> Html = text_view::text_view,
         log: Panel = panel::log::log,
@@ -91,12 +94,28 @@ parts! {
         why: Panel = panel::why::why,
     }
 
-    /// The summary of a run, and the verdicts on the goals and predictions of a lesson.
-    CHECKERS: Checkers = checkers in dialogs {
+    /// The control of a lab, and what it says about a wall. A new setting waits for the controls, which write documents.
+    LAB: LabPart = lab in verdicts {
+        control: fn(&AppHandle) -> Html = stage::lab_control::lab_control,
+        sentence: fn(&Model, Side) -> Option<Sentence> = stage::lab_note::lab_sentence,
+        place_wall: fn(&AppHandle) = stage::lab_note::place_wall,
+    }
+
+    /// The summary of a run.
+    CHECKERS: Checkers = checkers in verdicts {
         search: fn(&mut Model, bool, GoesOn<'_>) -> bool = Model::search,
         summary: fn(&LiveResults, &dyn Run, &RunRecord) -> Summary = LiveResults::summary,
-        outcome: fn(&dyn Run, &RunRecord) -> summary::Finding = summary::outcome,
         verdicts: fn(&Summary, &AppHandle, Side) -> Html = stage::verdicts::verdicts,
+    }
+
+    /// The consistency models that no lab shows, and the outcome of a branch, which may need any of them.
+    ALL_CHECKERS: AllCheckers = all_checkers in dialogs {
+        begin: fn(Consistency, Arc<History>, &Sessions, Budget) -> Box<dyn Search> = search::begin_with,
+        outcome: fn(&dyn Run, &RunRecord) -> summary::Finding = summary::outcome,
+    }
+
+    /// The verdicts on the goals and predictions of a lesson.
+    GOALS: GoalChecks = goals in dialogs {
         learn: fn(&mut Model, GoesOn<'_>) -> bool = Model::learn,
         missing: fn(&Goals, usize) -> Vec<String> = Goals::missing,
     }

@@ -13,20 +13,23 @@ use crate::one_file;
 use crate::release_tools::ReleaseTools;
 use crate::workspace::Workspace;
 
-/// Each entry point, the splits it needs before its run appears on the stage, and the budget for the total: in
-/// bytes as a good static host sends them, with brotli at its best quality. Each budget is up to a tenth above the
-/// size at the time it was set, so that a broken split boundary is noticed.
-const WAYS_IN: [(&str, &[&str], usize); 7] = [
-    ("bare address, Raft link or embed", &[], 690_000),
-    ("register or quorum link", &["stores"], 895_000),
-    ("lesson on Raft", &["lessons"], 945_000),
-    ("link to a script", &["script"], 1_110_000),
-    ("link to a service map", &["services"], 1_005_000),
-    ("link to another protocol", &["protocols"], 825_000),
-    ("embed, until it is ready", &["controls"], 990_000),
+/// Each entry point, the splits that its visitor waits for, and the budget for the total: in bytes as a good static
+/// host sends them, with brotli at its best quality. A lab needs its cluster, its control and its verdicts, a lesson its
+/// first beat, and any other link its cluster. Each budget is up to a tenth above the size at the time it was set, so
+/// that a broken split boundary is noticed.
+const WAYS_IN: [(&str, &[&str], usize); 9] = [
+    ("CAP lab", &["register", "verdicts"], 900_000),
+    ("quorum lab", &["quorums", "verdicts"], 900_000),
+    ("start page or Raft lab", &["raft", "verdicts"], 900_000),
+    ("other Raft link", &["raft"], 720_000),
+    ("lesson on Raft", &["lessons", "raft"], 985_000),
+    ("link to a script", &["script"], 1_020_000),
+    ("link to a service map", &["services"], 960_000),
+    ("link to another protocol", &["protocols"], 740_000),
+    ("Raft embed, until it is ready for calls", &["raft", "controls"], 1_020_000),
 ];
 /// Each module costs a request, an instantiation and a start of wasm-opt.
-const MOST_MODULES: usize = 50;
+const MOST_MODULES: usize = 80;
 /// The script that other pages load to embed this one, and its budget in bytes with gzip, which every host supports.
 const EMBED: &str = "embed.js";
 const EMBED_BUDGET: usize = 4_096;
@@ -61,9 +64,10 @@ fn check(page: &Page, weights: &[Weight]) -> Result<()> {
     let mut over = Vec::new();
     for (way, parts, budget) in WAYS_IN {
         let names = needed(page, parts)?;
-        let weight = total(way, weights.iter().filter(|weight| names.contains(weight.name.as_str()))).brotli;
-        println!("{way}: {weight} of {budget} bytes, in {} files", names.len());
-        over.extend((weight > budget).then_some(way));
+        let Weight { brotli, gzip, .. } =
+            total(way, weights.iter().filter(|it| names.contains(it.name.as_str())));
+        println!("{way}: {brotli} of {budget} bytes, {gzip} with gzip, in {} files", names.len());
+        over.extend((brotli > budget).then_some(way));
     }
     ensure!(
         over.is_empty(),
@@ -110,7 +114,7 @@ fn weigh(workspace: &Workspace, page: &Page, names: BTreeSet<&str>) -> Result<Ve
         Ok(Weight {
             name: name.to_owned(),
             raw: bytes.len(),
-            gzip: gzip(bytes).with_context(|| format!("could not gzip {name}"))?,
+            gzip: gzip(bytes).with_context(|| format!("could not gzip {name}"))?.len(),
             brotli: tools.brotli(&workspace.dist().join(name))?.len(),
         })
     });
@@ -119,10 +123,10 @@ fn weigh(workspace: &Workspace, page: &Page, names: BTreeSet<&str>) -> Result<Ve
     Ok(weights)
 }
 
-fn gzip(bytes: &[u8]) -> Result<usize> {
+pub(crate) fn gzip(bytes: &[u8]) -> Result<Vec<u8>> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
     encoder.write_all(bytes)?;
-    Ok(encoder.finish()?.len())
+    Ok(encoder.finish()?)
 }
 
 fn total<'a>(name: &str, weights: impl IntoIterator<Item = &'a Weight>) -> Weight {
@@ -169,12 +173,12 @@ mod tests {
         page
     }
 
-    /// Checks a page in which index.html, the `stores` split and embed.js have these sizes, and all other
+    /// Checks a page in which index.html, the `register` split and embed.js have these sizes, and all other
     /// files are empty.
     fn checked(index: usize, register: usize, embed: usize) -> Result<(), String> {
         let weights = [
             weight("index.html", 0, 0, index),
-            weight("x/stores.wasm", 0, 0, register),
+            weight("x/register.wasm", 0, 0, register),
             weight(EMBED, 0, embed, 0),
         ];
         check(&page(), &weights).map_err(|error| error.to_string())
@@ -182,12 +186,11 @@ mod tests {
 
     #[test]
     fn each_budget_allows_its_last_byte_and_no_more() {
-        let (first, register) = (WAYS_IN[0].2, WAYS_IN[1].2 - WAYS_IN[0].2);
+        let (first, register) = (500_000, WAYS_IN[0].2 - 500_000);
         assert_eq!(checked(first, register, EMBED_BUDGET), Ok(()));
-        assert!(checked(first + 1, 0, 0).unwrap_err().starts_with("over budget: bare address"));
-        assert!(
-            checked(first, register + 1, 0).unwrap_err().starts_with("over budget: register or quorum link.")
-        );
+        for (first, register) in [(first + 1, register), (first, register + 1)] {
+            assert!(checked(first, register, 0).unwrap_err().starts_with("over budget: CAP lab."));
+        }
         assert!(checked(0, 0, EMBED_BUDGET + 1).unwrap_err().contains("embed.js is 4097 bytes"));
     }
 
@@ -218,6 +221,6 @@ mod tests {
     #[test]
     fn compression_shrinks_repetition() {
         let bytes = b"netsplit ".repeat(500);
-        assert!(gzip(&bytes).unwrap() < 200);
+        assert!(gzip(&bytes).unwrap().len() < 200);
     }
 }

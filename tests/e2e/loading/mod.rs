@@ -3,5 +3,6 @@
 mod failure;
 #[cfg(feature = "bench")]
 mod figures;
+mod first_files;
 mod offline;
 mod parts;

@@ -10,22 +10,18 @@ use crate::harness::{COMPLETE, Host, Page, Site, Story, address, dist, hurry, li
 
 /// Whether the page indicates that it is waiting for a part.
 const IS_BUSY: &str = "document.body.matches('[aria-busy=true]')";
-const STAGE: &str = "document.querySelector('.stage-svg .node')";
+pub(super) const STAGE: &str = "document.querySelector('.stage-svg .node')";
 const TIME: &str = "document.querySelector('main').dataset.timeNs";
 const SHARED: &str = "field(/^Link to this run$/)?.value";
-/// Records in `window.neededFirst` the parts whose own files were requested before the run appeared on the stage.
-const NOTE_NEEDED: &str = "{
-    const [fetchAnything, asked] = [window.fetch, []];
-    window.fetch = (what, ...how) => {
-      const part = /split_(\\w+)\\.wasm$/.exec(what)?.[1];
-      if (part && document.querySelector('.shell')) asked.push(part);
-      return fetchAnything(what, ...how);
-    };
-    window.neededFirst = asked;
-  }";
+/// A link for each split that has the protocol of a lab.
+const LABS: [(&str, &str); 3] = [
+    ("split_register.wasm", "#scenario=register/lab-cp"),
+    ("split_quorums.wasm", "#scenario=quorum-replication/lab-nrw"),
+    ("split_raft.wasm", ""),
+];
 
 /// Returns a browser in which the matching files only arrive after `letThrough()`, as on a slow connection.
-async fn slow_for(story: &Story, files: &str) -> Page {
+pub(super) async fn slow_for(story: &Story, files: &str) -> Page {
     let script = format!(
         "const fetchAnything = window.fetch;
          const way = new Promise((open) => {{ window.letThrough = open; }});
@@ -37,70 +33,26 @@ async fn slow_for(story: &Story, files: &str) -> Page {
     page
 }
 
-async fn held_up(story: &Story, files: &str, suffix: &str) -> Page {
+pub(super) async fn held_up(story: &Story, files: &str, suffix: &str) -> Page {
     let page = slow_for(story, files).await;
     page.visit(&format!("{}{suffix}", address())).await;
     page
 }
 
-async fn block(page: &Page, files: &[&str]) {
+pub(super) async fn block(page: &Page, files: &[&str]) {
     page.dev_tools("Network.enable", json!({})).await;
     page.dev_tools("Network.setBlockedURLs", json!({ "urls": files })).await;
 }
 
-async fn plays_on(page: &Page) {
+pub(super) async fn plays_on(page: &Page) {
     let before = page.look(TIME).await;
     page.until("the run goes on", &format!("{TIME} !== {before}")).await;
 }
 
 #[tokio::test]
-async fn each_way_in_waits_for_its_own_parts_and_the_rest_comes_by_itself() {
-    tell("parts-needed-first", async |story| {
-        let packed = link::fragment(&json!({ "protocol": "gossip" }));
-        for (way, parts) in [
-            ("", json!([])),
-            ("?embed=1#scenario=raft/minority-leader@1", json!([])),
-            ("#scenario=register/cp-lab&vs=quorum-replication/lab", json!(["stores"])),
-            ("#scenario=register/cp-lab&vs=script/new-protocol", json!(["stores", "script"])),
-            (&packed, json!(["protocols"])),
-            ("#lesson=first-cut", json!(["lessons"])),
-        ] {
-            let page = story.cold().await;
-            page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": NOTE_NEEDED })).await;
-            page.go(way).await;
-            assert_eq!(page.look("neededFirst").await, parts, "{way}");
-            assert_eq!(page.look("all('.notice.bad').length").await, 0, "{way}");
-            // A page that plays on would take the cores from the next one.
-            page.visit("about:blank").await;
-        }
-    })
-    .await;
-}
-
-#[tokio::test]
-async fn until_the_module_is_there_the_bare_page_shows_its_cluster_and_a_link_shows_none() {
-    tell("parts-shell", async |story| {
-        const PICTURE: &str = "document.querySelector('.shell-picture svg').getBoundingClientRect().width > 300";
-        for (way, has_picture) in [("", true), ("#scenario=register/cp-lab", false), ("?embed=1", false)] {
-            let page = held_up(story, "/_bg.wasm/", way).await;
-            assert_eq!(page.look(PICTURE).await, has_picture, "{way}");
-            // The bar is removed from the document when the page starts, so record its last value.
-            let watch = "const bar = document.querySelector('.shell-progress');
-                new MutationObserver((changes) => { window.counted = [Number(changes.at(-1).oldValue), bar.max]; })
-                  .observe(bar, { attributeFilter: ['value'], attributeOldValue: true });
-                letThrough();";
-            page.script(watch).await;
-            page.until("every byte was counted", "window.counted?.[1] > 1e6 && counted[0] === counted[1]").await;
-            page.until("the run is on the stage", STAGE).await;
-        }
-    })
-    .await;
-}
-
-#[tokio::test]
-async fn without_any_part_a_run_plays_takes_a_wall_and_pauses_and_its_link_follows() {
+async fn with_only_its_protocol_a_run_plays_takes_a_wall_and_pauses_and_its_link_follows() {
     tell("parts-held-up", async |story| {
-        let page = held_up(story, "/split_/", "").await;
+        let page = held_up(story, "/split_(?!raft)/", "").await;
         page.until("the run is on the stage", STAGE).await;
         plays_on(&page).await;
         let (from, to) = page.stroke_round(&["n2", "n3", "c2"]).await;
@@ -172,7 +124,7 @@ async fn a_host_that_loads_a_run_and_moves_it_means_that_run() {
         let host = "<script>window.said = []; addEventListener('message', ({ data }) => said.push(data));</script>\
                     <iframe id=lab src='./?embed=1' width=640 height=400></iframe>";
         let site = Host::new().with_folder(&dist()).with_page("/host.html", host).open("127.0.0.1");
-        let page = slow_for(story, "/split_stores/").await;
+        let page = slow_for(story, "/split_register/").await;
         page.visit(&format!("{site}host.html")).await;
         page.until("the lab is ready", "said.some(({ type }) => type === 'ready')").await;
         let ask = "lab.contentWindow.postMessage({ netsplit: 1, id: 1, type: 'load', fragment: '#scenario=register/cp-lab' }, '*');
@@ -222,19 +174,22 @@ async fn a_part_that_fails_says_so_and_can_be_tried_again() {
 async fn a_link_whose_protocol_cannot_be_had_is_kept_and_opens_at_the_next_try() {
     tell("parts-lost-at-the-start", async |story| {
         story.fails_on_purpose();
-        let page = story.cold().await;
-        block(&page, &["*split_stores*"]).await;
-        let link = format!("{}#scenario=register/cp-lab", address());
-        page.visit(&link).await;
-        page.until(
-            "the overlay is drawn",
-            "/did not load/.test(document.querySelector('.failure-text')?.textContent)",
-        )
-        .await;
-        assert_eq!(page.look("document.querySelector('.failure-link').value").await, Value::from(link));
-        block(&page, &[]).await;
-        page.click("button(/^Try again$/)").await;
-        page.until("the run is on the stage", STAGE).await;
+        for (file, link) in LABS {
+            let page = story.cold().await;
+            block(&page, &[&format!("*{file}")]).await;
+            let link = format!("{}{link}", address());
+            page.visit(&link).await;
+            page.until(
+                "the overlay is drawn",
+                "/did not load/.test(document.querySelector('.failure-text')?.textContent)",
+            )
+            .await;
+            assert_eq!(page.look("document.querySelector('.failure-link').value").await, Value::from(link));
+            block(&page, &[]).await;
+            page.click("button(/^Try again$/)").await;
+            page.until("the run is on the stage", STAGE).await;
+            page.visit("about:blank").await;
+        }
     })
     .await;
 }
@@ -243,10 +198,10 @@ async fn a_link_whose_protocol_cannot_be_had_is_kept_and_opens_at_the_next_try()
 const IMPATIENT: &str = "const wait = setTimeout;
         window.setTimeout = (then, millis, ...rest) => wait(then, millis >= 10000 ? millis / 10 : millis, ...rest);";
 
-/// Opens the CAP lab from a site whose responses with that protocol stall after these numbers of bytes.
-async fn stalled(story: &Story, name: &str, stalls: &[usize]) -> (Site, Page) {
+/// Opens the CAP lab from a site whose responses with these files stall after these numbers of bytes.
+async fn stalled(story: &Story, name: &str, files: &[&'static str], stalls: &[usize]) -> (Site, Page) {
     let site = Site::with_page(name, "/");
-    stalls.iter().for_each(|after| site.stall("split_stores.wasm", *after));
+    files.iter().for_each(|file| stalls.iter().for_each(|after| site.stall(file, *after)));
     let page = story.cold().await;
     page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": IMPATIENT })).await;
     page.visit(&site.url("#scenario=register/cp-lab")).await;
@@ -256,11 +211,14 @@ async fn stalled(story: &Story, name: &str, stalls: &[usize]) -> (Site, Page) {
 #[tokio::test]
 async fn a_part_that_stalls_before_its_first_byte_or_halfway_is_requested_again() {
     tell("parts-stalled", async |story| {
-        let (site, page) = stalled(story, "stalled", &[0, 5_000]).await;
+        let files = [&LABS.map(|(file, _)| file)[..], &["split_verdicts.wasm"]].concat();
+        let (site, page) = stalled(story, "stalled", &files, &[0, 5_000]).await;
         page.until("the run is on the stage", STAGE).await;
         // The site closes with the story, which must not cut off the other parts.
         page.until("all parts are there", COMPLETE).await;
-        assert!(site.asked().iter().filter(|path| path.ends_with("split_stores.wasm")).count() >= 3);
+        for file in files {
+            assert!(site.asked().iter().filter(|path| path.ends_with(file)).count() >= 3, "{file}");
+        }
         assert_eq!(page.look("all('.notice.bad').length").await, 0);
     })
     .await;
@@ -272,7 +230,7 @@ async fn a_part_that_the_browser_never_finishes_is_compiled_again() {
         let loses_one = "for (const name of ['compileStreaming', 'instantiateStreaming']) {
             const real = WebAssembly[name];
             WebAssembly[name] = async (source, imports) =>
-              (await source).url.endsWith('split_stores.wasm') ? new Promise(() => window.isLost = true) : real(source, imports);
+              (await source).url.endsWith('split_register.wasm') ? new Promise(() => window.isLost = true) : real(source, imports);
           }";
         let page = story.cold().await;
         page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": ([IMPATIENT, loses_one].concat()) })).await;
@@ -287,7 +245,7 @@ async fn a_part_that_keeps_stalling_is_reported_and_can_be_tried_again() {
     tell("parts-stalled-for-good", async |story| {
         story.fails_on_purpose();
         // More than the page's three attempts, because the browser's cache adds requests for the rest of a file.
-        let (site, page) = stalled(story, "stalled-for-good", &[5_000; 9]).await;
+        let (site, page) = stalled(story, "stalled-for-good", &["split_register.wasm"], &[5_000; 9]).await;
         let told = "/did not load/.test(document.querySelector('.failure-text')?.textContent)";
         page.until("the overlay is drawn", told).await;
         site.cancel_stalls();

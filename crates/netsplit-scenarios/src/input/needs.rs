@@ -14,6 +14,10 @@ use crate::link::codec;
 use crate::link::fragment::{Fragment, Source, parse_fragment};
 use crate::{gallery, lesson, registry};
 
+/// The protocol of a document that names none.
+#[doc(hidden)]
+pub const DEFAULT_PROTOCOL: &str = "raft";
+
 /// The lazily loaded part of each protocol, and those of the classics.
 pub fn parts() -> impl Iterator<Item = &'static dyn AnyPart> {
     registry::names().filter_map(registry::part).chain([&LAZY_CLASSICS as &dyn AnyPart, &EARLIER_CLASSICS])
@@ -41,6 +45,12 @@ pub fn of_fragment(fragment: &Fragment) -> Result<(), Missing> {
     loaded(|| protocols_of(fragment))
 }
 
+/// The same for the second run alone, when a document is the first.
+#[doc(hidden)]
+pub fn of_second_run(fragment: &Fragment) -> Result<(), Missing> {
+    loaded(|| fragment.versus.as_ref().and_then(protocol_of_source))
+}
+
 /// Checks that the protocol of a document's run is loaded.
 pub fn of_document(document: &str) -> Result<(), Missing> {
     loaded(|| protocol_in(document))
@@ -66,6 +76,31 @@ pub fn of_steps(lesson: &lesson::Lesson) -> Result<(), Missing> {
     loaded(|| lesson.scenarios().flat_map(protocols_of_step))
 }
 
+/// The run that stands behind a link until that has opened, and remains if it does not: the gallery's first scenario,
+/// or else any that needs no further download.
+#[doc(hidden)]
+pub fn placeholder() -> Result<Fragment, Missing> {
+    let named = |path: &str| Fragment {
+        source: Source::Gallery { path: path.to_owned(), revision: None },
+        ..Fragment::default()
+    };
+    let Err(missing) = of_fragment(&Fragment::default()) else { return Ok(Fragment::default()) };
+    let loaded = gallery::gallery().iter().filter(|item| registry::find(item.protocol).is_some());
+    loaded.map(|item| named(item.path)).find(|other| of_fragment(other).is_ok()).ok_or(missing)
+}
+
+/// The part of each protocol, by the protocol's name.
+#[doc(hidden)]
+pub fn protocol_parts() -> impl Iterator<Item = (&'static str, &'static dyn AnyPart)> {
+    registry::names().filter_map(|name| Some((name, registry::part(name)?)))
+}
+
+/// The parts of the protocols that a built-in lesson uses.
+#[doc(hidden)]
+pub fn lesson_parts(name: &str) -> impl Iterator<Item = &'static dyn AnyPart> {
+    protocols_of_lesson(name).into_iter().filter_map(|named| registry::part(&named.protocol))
+}
+
 /// The protocol that a document names.
 pub(crate) struct Named {
     pub(crate) protocol: String,
@@ -88,11 +123,18 @@ fn loaded<Names: IntoIterator<Item = Named>>(names: impl FnOnce() -> Names) -> R
 }
 
 pub(crate) fn protocols_of(fragment: &Fragment) -> impl Iterator<Item = Named> {
-    [&fragment.source].into_iter().chain(&fragment.versus).filter_map(|source| match source {
+    // A lesson brings its own runs.
+    let first = Some(&fragment.source).filter(|source| **source != Source::Bare || fragment.lesson.is_none());
+    first.into_iter().chain(&fragment.versus).filter_map(protocol_of_source)
+}
+
+fn protocol_of_source(source: &Source) -> Option<Named> {
+    match source {
+        Source::Bare => protocol_of_item(gallery::FIRST, None),
         Source::Gallery { path, revision } => protocol_of_item(path, *revision),
         Source::Payload(payload) => protocol_in(&codec::decode(payload).ok()?),
-        Source::Bare | Source::Address(_) => None,
-    })
+        Source::Address(_) => None,
+    }
 }
 
 pub(crate) fn protocols_of_lesson(name: &str) -> Vec<Named> {
@@ -123,13 +165,13 @@ fn protocol_of_item(path: &str, revision: Option<u32>) -> Option<Named> {
     (1..=item.revision).contains(&revision).then(|| protocol_in(&item.document(revision)))?
 }
 
-/// A document that names no protocol uses the default one, which is always loaded. An exercise names it in its
-/// scenario.
+/// A document that names no protocol uses the default one. An exercise names it in its scenario.
 fn protocol_in(document: &str) -> Option<Named> {
     let document = json::parse(document).ok()?;
     let scenario = document.get("scenario").unwrap_or(&document);
     let text = |value: &Value| value.as_str().map(str::to_owned);
-    Some(Named { protocol: text(&scenario["protocol"])?, code: text(&scenario["params"]["code"]) })
+    let protocol = text(&scenario["protocol"]).unwrap_or_else(|| DEFAULT_PROTOCOL.to_owned());
+    Some(Named { protocol, code: text(&scenario["params"]["code"]) })
 }
 
 /// Whether a fragment opens a script: in its run, in the run next to it, or in a step of its lesson.
@@ -144,6 +186,7 @@ pub fn is_opened_by(fragment: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::{protocols_of, protocols_of_lesson};
+    use crate::document::run_record::RunRecord;
     use crate::link::codec;
     use crate::link::fragment::parse_fragment;
 
@@ -155,6 +198,16 @@ mod tests {
     fn a_fragment_needs_the_protocols_of_both_its_runs() {
         let packed = codec::encode(r#"{"protocol":"pbft"}"#);
         assert_eq!(named_by(&format!("#s={packed}&vs=script/new-protocol")), ["pbft", "script"]);
+    }
+
+    #[test]
+    fn a_link_that_names_no_protocol_needs_the_default_one_unless_it_is_a_lesson() {
+        let document = r#"{"schema":1}"#;
+        let opened = RunRecord::from_json(document).unwrap().scenario.protocol;
+        for fragment in ["", "#seed=7", &format!("#s={}", codec::encode(document))] {
+            assert_eq!(named_by(fragment), [opened.as_str()], "{fragment}");
+        }
+        assert_eq!(named_by("#lesson=cap"), [""; 0]);
     }
 
     #[test]

@@ -44,15 +44,15 @@ pub use netsplit_protocols::quorum_replication::level;
 
 include!(concat!(env!("OUT_DIR"), "/documents.rs"));
 
-/// Builds [`PROTOCOLS`]. Each line gives: whether a release build of the page loads the protocol lazily, and
-/// in which split; its module and type; its name; its behaviour version; the model of its stored data; and how
+/// Builds [`PROTOCOLS`]. Each line gives: the split in which a release build of the page loads the protocol;
+/// its module and type; its name; its behaviour version; the model of its stored data; and how
 /// to read its source code or its map, if it has one.
 macro_rules! protocols {
-    ($($loading:ident $(($split:ident))? $module:ident::$protocol:ident, $name:expr, $behaviour:expr, $model:expr $(, $with:ident($reader:expr))?;)*) => {
+    ($($split:ident: $module:ident::$protocol:ident, $name:expr, $behaviour:expr, $model:expr $(, $with:ident($reader:expr))?;)*) => {
         /// The protocols, in the order in which the page offers them.
         static PROTOCOLS: &[Line] = &[$({
-            static CODE: LazyPart<Registered> = netsplit_parts::$loading!(
-                $module $(in $split)?: Registered = Registered::of::<netsplit_protocols::$module::$protocol>(netsplit_protocols::$module::boot, $model, documents($name)) $(.$with($reader))?
+            static CODE: LazyPart<Registered> = netsplit_parts::lazy!(
+                $module in $split: Registered = Registered::of::<netsplit_protocols::$module::$protocol>(netsplit_protocols::$module::boot, $model, documents($name)) $(.$with($reader))?
             );
             Line { name: $name, behaviour: $behaviour, code: &CODE }
         }),*];
@@ -64,16 +64,16 @@ macro_rules! protocols {
     };
 }
 
-// A link's protocol is known only once the main module has unpacked it, so each lazy one costs a round trip.
+// The protocol of a lab has a split of its own, since every visitor of that lab waits for it.
 protocols! {
-    eager raft::DeployedRaft, "raft", 2, |_| Model::CasRegister;
-    lazy(protocols) multi_paxos::MultiPaxos, "multi-paxos", 1, |_| Model::CasRegister;
-    lazy(stores) register::Register, "register", 2, register::model;
-    lazy(stores) quorum_replication::DeployedQuorums, "quorum-replication", 2, quorum_replication::model;
-    lazy(protocols) pbft::Pbft, "pbft", 1, |_| Model::CasRegister;
-    lazy(protocols) gossip::Gossip, "gossip", 1, |_| Model::Register;
-    lazy(script) script::Scripted, netsplit_protocols::script::NAME, 1, script::model, with_texts(script::TEXTS);
-    lazy(services) services::Services, netsplit_protocols::services::NAME, 1, |_| Model::Register, with_outline(outline::outline);
+    raft: raft::DeployedRaft, "raft", 2, |_| Model::CasRegister;
+    protocols: multi_paxos::MultiPaxos, "multi-paxos", 1, |_| Model::CasRegister;
+    register: register::Register, "register", 2, register::model;
+    quorums: quorum_replication::DeployedQuorums, "quorum-replication", 2, quorum_replication::model;
+    protocols: pbft::Pbft, "pbft", 1, |_| Model::CasRegister;
+    protocols: gossip::Gossip, "gossip", 1, |_| Model::Register;
+    script: script::Scripted, netsplit_protocols::script::NAME, 1, script::model, with_texts(script::TEXTS);
+    services: services::Services, netsplit_protocols::services::NAME, 1, |_| Model::Register, with_outline(outline::outline);
 }
 
 /// A protocol's metadata, available before its code is loaded.

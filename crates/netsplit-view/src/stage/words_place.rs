@@ -96,6 +96,24 @@ impl Area {
     }
 }
 
+/// What labels keep clear of.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq)]
+pub struct Obstacles {
+    taken: Vec<Area>,
+    links: Vec<[Point; 2]>,
+}
+
+impl Obstacles {
+    /// The nodes with their labels, and the links that are always drawn.
+    pub fn of(labels: &NodeLabels, picture: &StagePicture, board: &Board) -> Self {
+        // Other links come and go with their messages, and labels would jump with them.
+        let mesh = picture.links.iter().filter(|link| picture.nodes.len() <= 7 && !link.b.is_client());
+        let links = mesh.map(|link| [board.to_px(link.from), board.to_px(link.to)]);
+        Self { taken: labels.taken.clone(), links: links.chain(labels.home_links.iter().copied()).collect() }
+    }
+}
+
 /// The free space on a stage, and the position of the label for each side of its walls.
 #[derive(Clone, Debug)]
 pub struct WordsPlace<'board> {
@@ -127,11 +145,18 @@ impl<'board> WordsPlace<'board> {
         walls: &[Vec<Point>],
         board: &'board Board,
     ) -> Self {
-        // Other links come and go with their messages, and labels would jump with them.
-        let mesh = picture.links.iter().filter(|link| picture.nodes.len() <= 7 && !link.b.is_client());
-        let links = mesh.map(|link| [board.to_px(link.from), board.to_px(link.to)]);
-        let links = links.chain(labels.home_links.iter().copied()).collect();
-        Self { links, ..Self::among(labels.taken.clone(), board) }.with_sides(sides, walls)
+        Self::avoiding(Obstacles::of(labels, picture, board), sides, walls, board)
+    }
+
+    /// The same, for a caller that places labels again only when its arguments have changed.
+    #[doc(hidden)]
+    pub fn avoiding(
+        Obstacles { taken, links }: Obstacles,
+        sides: &[SideLabel],
+        walls: &[Vec<Point>],
+        board: &'board Board,
+    ) -> Self {
+        Self { links, ..Self::among(taken, board) }.with_sides(sides, walls)
     }
 
     fn with_sides(mut self, sides: &[SideLabel], walls: &[Vec<Point>]) -> Self {

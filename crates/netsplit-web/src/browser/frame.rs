@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
+use web_sys::Performance;
 
 /// A loop that runs for as long as its callback asks for another frame.
 pub struct FrameLoop {
@@ -115,5 +116,9 @@ impl Drop for FrameLoop {
 
 /// Milliseconds of real time, for time slicing; never part of a run.
 pub fn clock() -> f64 {
-    web_sys::window().and_then(|window| window.performance()).map_or(0.0, |performance| performance.now())
+    thread_local! {
+        /// Looking it up takes longer than reading it, which a frame does several times.
+        static PERFORMANCE: Option<Performance> = web_sys::window().and_then(|window| window.performance());
+    }
+    PERFORMANCE.with(|performance| performance.as_ref().map_or(0.0, Performance::now))
 }

@@ -32,7 +32,11 @@ pub fn set_busy(is_busy: bool) {
 
 /// The document.
 pub fn document() -> Option<Document> {
-    web_sys::window().and_then(|window| window.document())
+    thread_local! {
+        /// A frame needs it several times.
+        static DOCUMENT: Option<Document> = web_sys::window().and_then(|window| window.document());
+    }
+    DOCUMENT.with(Clone::clone)
 }
 
 /// Shows the dialog that was just put into the document, and gives a new popover the focus.

@@ -3,6 +3,8 @@
 pub mod app;
 mod frame_buttons;
 pub mod header;
+#[cfg(test)]
+mod link_table;
 pub(crate) mod menu;
 pub(crate) mod mount;
 pub mod seed;

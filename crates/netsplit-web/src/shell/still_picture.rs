@@ -1,45 +1,65 @@
-//! The image that index.html shows until the page has started: the default cluster at its first moment.
-//! `cargo xtask accept` regenerates it.
+//! The pictures that index.html shows until a lab has started: its nodes and links, where the stage will draw them.
+//! They show no state, so they also suit a link to a later moment. `cargo xtask accept` regenerates them.
+
+use std::collections::BTreeMap;
+use std::fmt::Write;
 
 use expect_test::expect_file;
-use netsplit_view::picture::{Options, Role, Subject, Theme, What, svg};
-use netsplit_view::stage::layout::StageSize;
+use netsplit_scenarios::gallery::gallery;
+use netsplit_scenarios::gallery::labs::Lab;
+use netsplit_view::stage::layout::Layout;
+use netsplit_view::svg::path_data::num;
 
-use crate::state::model::cold_start;
-use crate::state::options;
+use crate::state::session::Session;
 
-const TOKENS: &str = include_str!("../../../../www/tokens.css");
-
-fn picture(theme: Theme) -> String {
-    let model = cold_start("", options::Options::default(), false);
-    let subject = Subject::new(model.session().record(), model.session().run());
-    svg(
-        &subject,
-        What::Stage,
-        &Options { size: StageSize { width: 600.0, height: 480.0 }, ..Options::thumbnail(theme) },
-    )
+/// Each scenario that opens as a lab, the current ones first.
+pub(super) fn labs() -> Vec<(&'static str, Session)> {
+    let records = gallery().iter().map(|item| (item.path, item.record().expect("it opens")));
+    let mut labs = Vec::from_iter(records.filter(|(_, record)| Lab::of(&record.scenario).is_some()));
+    labs.sort_by_key(|(_, record)| record.scenario.extension().lab.is_none());
+    labs.into_iter().map(|(path, record)| (path, Session::alone(record).expect("it runs"))).collect()
 }
 
-/// Returns the CSS colour that has these dark and light values: a token, or the fill of the first leader.
-fn colour(dark: &str, light: &str) -> String {
-    if [Theme::Dark, Theme::Light].map(|theme| theme.mixed(Role::Lead, 0.48, Role::Stage)) == [dark, light] {
-        return "color-mix(in srgb, var(--lead) 48%, var(--stage))".to_owned();
+/// Positions are percentages, since the stage stretches with its box. The shapes have radius 1, and boot.css scales them.
+fn cluster(layout: &Layout) -> String {
+    let topology = layout.topology();
+    let at = |id| [layout.at(id).x, layout.at(id).y].map(|per_mille| num(per_mille / 10.0));
+    let mesh =
+        topology.servers().flat_map(|a| topology.servers().filter(move |b| a < *b).map(move |b| (a, b)));
+    let mut markup = String::new();
+    for (a, b) in mesh.chain(topology.clients().map(|client| (client, layout.home(client)))) {
+        let ([x1, y1], [x2, y2]) = (at(a), at(b));
+        writeln!(markup, r#"<line x1="{x1}%" y1="{y1}%" x2="{x2}%" y2="{y2}%"/>"#).unwrap();
     }
-    let declared = || TOKENS.lines().filter_map(|line| line.trim().strip_suffix(';')?.split_once(": "));
-    let has = |token: &str, value: &str| declared().any(|declaration| declaration == (token, value));
-    let found = declared().find(|(token, value)| *value == dark && has(token, light));
-    let (token, _) =
-        found.unwrap_or_else(|| panic!("no token is {dark} in the dark theme and {light} in the light one"));
-    format!("var({token})")
+    for id in topology.everyone() {
+        let [x, y] = at(id);
+        let shape = match id.is_client() {
+            true => r#"<rect x="-1" y="-1" width="2" height="2" rx=".55"/>"#,
+            false => r#"<circle r="1"/>"#,
+        };
+        writeln!(markup, r#"<svg x="{x}%" y="{y}%">{shape}<text>{id}</text></svg>"#).unwrap();
+    }
+    markup
 }
 
-/// One image serves all themes: where the dark and light versions differ, it refers to the page's CSS token.
 #[test]
-fn the_still_picture_shows_what_the_bare_page_begins_with() {
-    let (dark, light) = (picture(Theme::Dark), picture(Theme::Light));
-    let pieces = dark.split('"').zip(light.split('"'));
-    let themed: Vec<String> = pieces
-        .map(|(dark, light)| if dark == light { dark.to_owned() } else { colour(dark, light) })
-        .collect();
-    expect_file!["../../../../www/boot/still.svg"].assert_eq(&themed.join("\""));
+fn each_lab_has_a_still_picture() {
+    let mut pictures = BTreeMap::<_, (usize, Vec<&str>)>::new();
+    for (position, (path, session)) in labs().iter().enumerate() {
+        let (servers, has_logs) = (session.scenario().nodes, session.run().facts().log().is_some());
+        let picture = (servers, has_logs, cluster(session.layout()));
+        pictures.entry(picture).or_insert((position, Vec::new())).1.push(path);
+    }
+    let mut pictures = Vec::from_iter(pictures);
+    pictures.sort_by_key(|(_, (position, _))| *position);
+    let mut markup = String::new();
+    for ((servers, has_logs, cluster), (_, paths)) in pictures {
+        let (paths, logs) = (paths.join(" "), if has_logs { " data-logs" } else { "" });
+        writeln!(
+            markup,
+            "<svg data-scenarios=\"{paths}\" data-servers=\"{servers}\"{logs}>\n{cluster}</svg>"
+        )
+        .unwrap();
+    }
+    expect_file!["../../../../www/boot/still_pictures.html"].assert_eq(&markup);
 }

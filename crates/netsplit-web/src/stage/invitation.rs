@@ -11,7 +11,7 @@ use super::input::gesture::WallDirection;
 use super::input::grip_name::GripName;
 use super::shown::StageSnapshot;
 use crate::browser::loading::when_possible;
-use crate::parts::CONTROLS;
+use crate::parts::LAB;
 use crate::state::layout::{Part, Task};
 use crate::state::model::Model;
 use crate::state::msg::{Msg, Tool};
@@ -103,7 +103,7 @@ pub(super) fn invitation(props: &StageProps, controller: &StageController, shown
 /// Puts a wall where it has something to show.
 pub(super) fn place_wall(app: &AppHandle) {
     let app = app.clone();
-    when_possible(move || CONTROLS.get().map(|controls| (controls.place_wall)(&app)));
+    when_possible(move || LAB.get().map(|lab| (lab.place_wall)(&app)));
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 //! | concept | module |
 //! |---|---|
 //! | the component, and what it shows | [`root`], [`look`], [`words`], [`sentence`], [`legend`] |
-//! | drawing nodes, clients, links, walls and messages | [`draw`] |
+//! | drawing nodes, clients, links, walls and messages | [`draw`], [`wall_words`] |
 //! | from pointer and keys to messages | [`input`] |
 //! | tools, menus and forms | [`palette`], [`tool_bar`], [`invitation`], [`menu_view`], [`forms`] |
 //! | editing a service map | `map_editor` |
@@ -31,6 +31,7 @@ pub mod shown;
 pub mod tool_bar;
 pub mod verdicts;
 pub mod wall_label;
+pub mod wall_words;
 pub mod words;
 
 pub use self::forms::partition::{EditedWall, PartitionDialog};

@@ -4,9 +4,7 @@ use netsplit_sim::id::WallId;
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
 use netsplit_view::geometry::Point;
-use netsplit_view::stage::wall_picture::WallPicture;
 use netsplit_view::stage::{retiming, wall};
-use netsplit_words::say;
 use yew::prelude::{Callback, Html, html};
 
 use super::forms::clock_form::ClockEntry;
@@ -16,64 +14,32 @@ use super::forms::retime_form::RetimeEntry;
 use super::forms::{Entry, Form};
 use super::input::controller::StageController;
 use super::input::hand::Open;
-use super::look::GesturePreview;
 use super::menu_view::MenuView;
-use super::wall_label::{self, LabelAction, LabelProps, wall_label};
+use super::wall_label::{LabelAction, LabelProps, wall_label};
+use super::wall_words::PlacedLabel;
 use crate::state::by_hand;
 use crate::state::model::{Model, usual_items};
 use crate::state::msg::Selection;
 use crate::state::options::Lock;
-use netsplit_view::drawing::layers::StageContent;
-use netsplit_view::stage::words_place::WordsPlace;
 
-/// The labels of all active walls, except one that is being moved.
-pub fn labels(controller: &StageController, content: &StageContent, look: &GesturePreview) -> Html {
-    if controller.picture.walls.is_empty() {
-        return Html::default();
-    }
-    let walls = controller.wall_lines(look.lifted);
-    let mut place =
-        WordsPlace::around(&content.labels, &controller.picture, &content.sides, &walls, &controller.board);
-    let standing = controller.picture.walls.iter().filter(|wall| look.lifted != Some(wall.id));
-    standing.map(|wall| label(controller, wall, &mut place)).collect()
-}
-
-fn label(controller: &StageController, picture: &WallPicture, place: &mut WordsPlace<'_>) -> Html {
-    let sketch = controller.scene.sketches.get(&picture.id);
-    let flips = sketch.is_some_and(|sketch| sketch.one_way);
-    let is_evident = !flips && !picture.stale && !picture.path.is_empty();
-    let layout = controller.app.read(Model::layout);
-    let is_coarse = layout.is_coarse;
-    let text = if picture.cuts == 0 {
-        picture.label.clone()
-    } else if is_evident || controller.board.is_low() || (is_coarse && layout.rows.is_narrow) {
-        String::new()
-    } else if picture.stale {
-        say!("cut: {wall}", wall = picture.name)
-    } else {
-        picture.label.clone()
-    };
-    let (width, height) = wall_label::size(&text, flips, is_coarse);
-    let at = if is_coarse && text.is_empty() {
-        picture.button_place(&controller.scene.layout, &controller.board, (width, height))
-    } else {
-        place.label(&picture.label_anchors(&controller.board), width, height)
-    };
-    let on_action = {
+/// The labels of the walls.
+pub fn labels(controller: &StageController, labels: &[PlacedLabel], is_coarse: bool) -> Html {
+    let label = |&PlacedLabel { id, ref name, ref text, flips, at }| {
+        let locked = controller.app.read(|model| model.closed(Lock::Faults));
         let controller = controller.clone();
-        Callback::from(move |(wall, action)| do_label(&controller, wall, action, at))
+        let on_action = Callback::from(move |(wall, action)| do_label(&controller, wall, action, at));
+        wall_label(&LabelProps {
+            id,
+            text: text.clone(),
+            name: name.clone(),
+            flips,
+            is_coarse,
+            locked,
+            at,
+            on_action,
+        })
     };
-    let locked = controller.app.read(|model| model.closed(Lock::Faults));
-    wall_label(&LabelProps {
-        id: picture.id,
-        text,
-        name: picture.name.clone(),
-        flips,
-        is_coarse,
-        locked,
-        at,
-        on_action,
-    })
+    labels.iter().map(label).collect()
 }
 
 fn do_label(controller: &StageController, id: WallId, action: LabelAction, at: Point) {

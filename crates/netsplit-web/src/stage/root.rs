@@ -25,11 +25,12 @@ use super::input::{keys, tool_click};
 use super::look::look;
 use super::shown::{Memory, StageSnapshot};
 use super::tool_bar::{self, ToolBarProps};
+use super::wall_words::use_wall_words;
 use super::words::{head, legend};
 use super::{dom, invitation, overlay, region_label};
 use crate::browser::loading::{need, when_possible};
 use crate::browser::size::use_size;
-use crate::parts::{CHECKERS, CONTROLS};
+use crate::parts::{CHECKERS, CONTROLS, LAB};
 use crate::state::layout::Part;
 use crate::state::model::Model;
 use crate::state::msg::{Msg, Tool};
@@ -91,8 +92,15 @@ pub fn Stage(props: &StageProps) -> Html {
     };
     use_pointer(&controller);
     use_effect_with(props.tool, move |_| hand.dispatch(HandChange::Tool));
+    let words = use_wall_words(&controller, &shown.content, &look, &props.layout);
     // Measuring the stage forces a layout, so nothing is drawn until it has been measured.
-    let layers = Layers { controller: &controller, shown: &shown, look: &look, selection: props.selection };
+    let layers = Layers {
+        controller: &controller,
+        shown: &shown,
+        look: &look,
+        words: &words,
+        selection: props.selection,
+    };
     stage(props, &layers, size.is_some(), canvas)
 }
 
@@ -154,7 +162,7 @@ fn use_brush(
 }
 
 fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: NodeRef) -> Html {
-    let Layers { controller, shown, look, .. } = *layers;
+    let Layers { controller, shown, words, .. } = *layers;
     let topology = shown.scene.layout.topology();
     let label = say!(
         "Stage: {servers, plural, one {# server} other {# servers}} and {clients, plural, one {# client} other {# clients}}",
@@ -180,9 +188,9 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
             </svg>
             <canvas ref={canvas} class="stage-canvas" aria-hidden="true"></canvas>
             { region_label::labels(controller) }
-            { overlay::labels(controller, &shown.content, look) }
+            { overlay::labels(controller, &words.labels, layout.is_coarse) }
             <div class="stage-foot">
-                if has_control { { CONTROLS.get().map(|controls| (controls.lab)(&props.app)).unwrap_or_default() } }
+                if has_control { { LAB.get().map(|lab| (lab.control)(&props.app)).unwrap_or_default() } }
                 if layout.shows(Part::Tools) { { legend(&shown.legend) } }
             </div>
             { invitation::invitation(props, controller, shown) }

@@ -9,7 +9,7 @@ use netsplit_view::text::sentence::Headline;
 use netsplit_words::say;
 
 use crate::browser::language;
-use crate::parts::CONTROLS;
+use crate::parts::LAB;
 use crate::state::model::Model;
 use crate::state::session::end_of_micro;
 use crate::state::stage_contract::Side;
@@ -106,7 +106,7 @@ impl SentenceChooser {
         // Asked in any case, so that it knows which events are new.
         let event =
             self.narrator.headline(model.sides().side(side).run(), has_played_on.then_some(SimDuration(0)));
-        let of_lab = || CONTROLS.get().ok().and_then(|controls| (controls.lab_sentence)(model, side));
+        let of_lab = || LAB.get().ok().and_then(|lab| (lab.sentence)(model, side));
         of_lab()
             .or_else(|| invitation(model))
             .or_else(|| own_run(model))

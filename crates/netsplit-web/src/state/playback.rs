@@ -209,7 +209,8 @@ impl Playback {
 
     /// The story that sets the pace, unless the user has taken charge of it.
     fn story(&self, session: &Session) -> Option<Story> {
-        Story::of(session.scenario()).filter(|_| self.skip_quiet && self.pace() == session.scenario().speed)
+        let sets_pace = self.skip_quiet && self.pace() == session.scenario().speed;
+        sets_pace.then(|| Story::of(session.scenario())).flatten()
     }
 
     /// How far virtual time advances in `elapsed` milliseconds.

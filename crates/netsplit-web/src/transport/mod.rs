@@ -19,7 +19,7 @@ use netsplit_words::say;
 use yew::prelude::{Html, Properties, component, html, use_mut_ref};
 
 use crate::browser::loading::need;
-use crate::parts::CONTROLS;
+use crate::parts::{CONTROLS, LAB};
 use crate::state::layout::{Layout, Part};
 use crate::state::model::Model;
 use crate::state::msg::{Msg, Popover};
@@ -100,7 +100,7 @@ pub fn Transport(props: &TransportProps) -> Html {
             }
             if has_details { { clock() } }
             if layout.has_control_in_transport {
-                { CONTROLS.get().map(|controls| (controls.lab)(&props.app)).unwrap_or_default() }
+                { LAB.get().map(|lab| (lab.control)(&props.app)).unwrap_or_default() }
             }
             if is_full && layout.shows(Part::Timeline) { { timeline(props, dragged) } }
             { reset(props) }

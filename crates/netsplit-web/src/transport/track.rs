@@ -14,7 +14,8 @@ pub(super) fn track(picture: &Timeline) -> Html {
         <g aria-hidden="true">
             { for picture.ticks.iter().map(tick) }
             { for picture.bands.iter().map(band) }
-            { for picture.marks.iter().map(mark) }
+            // A list of their own, since keys count only if all siblings have one.
+            { Html::from_iter(picture.marks.iter().map(mark)) }
         </g>
     }
 }
@@ -89,7 +90,7 @@ fn mark(mark: &MarkPicture) -> Html {
         Mark::Client => ("mark-client", "M-4-4H4V4H-4Z"),
     };
     html! {
-        <svg class={classes!("mark", class)} x={percent(mark.x)} y="22" overflow="visible">
+        <svg key={mark.moment.step.0} class={classes!("mark", class)} x={percent(mark.x)} y="22" overflow="visible">
             <path d={path} />
             <title>{ &mark.label }</title>
         </svg>

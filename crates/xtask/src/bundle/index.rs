@@ -84,18 +84,23 @@ fn start_script(name: &str) -> String {
     )
 }
 
-/// Adds preload links so that a browser fetches the style sheet, script and module in parallel. They precede
-/// the first script, which blocks: when placed after it, Chromium requested them only once it had loaded, a
-/// round trip later.
+/// Adds preload links so that a browser fetches the style sheet, the scripts and the module in parallel. They precede
+/// the first script, which blocks: Chromium does not look past it in a page with a security policy, so each script
+/// would cost a round trip.
 fn with_preloads(page: &str, name: &str) -> Result<String> {
     let style = page.find("<link rel=\"stylesheet\"").context("index.html has no style sheet")?;
     let style = html::attribute(&page[style..], "href")?;
     let (before, after) = page.split_at(page.find("<script").context("index.html has no script")?);
+    let mut scripts = String::new();
+    for (start, _) in after.match_indices("<script src=") {
+        let script = html::attribute(&after[start..], "src")?;
+        scripts += &format!("<link rel=\"preload\" href=\"{script}\" as=\"script\">\n");
+    }
     Ok(format!(
         "{before}<link rel=\"preload\" href=\"{style}\" as=\"style\">\n\
          <link rel=\"modulepreload\" href=\"./{name}.js\" crossorigin=\"anonymous\">\n\
          <link rel=\"preload\" href=\"./{name}_bg.wasm\" crossorigin=\"anonymous\" as=\"fetch\" type=\"application/wasm\">\n\
-         {after}"
+         {scripts}{after}"
     ))
 }
 
@@ -140,7 +145,7 @@ mod tests {
         let hastened = with_preloads(page, "app").unwrap();
         let before = hastened.strip_suffix(page).unwrap();
         assert!(
-            ["./look.css", "./app.js", "./app_bg.wasm"].iter().all(|file| before.contains(file)),
+            ["./look.css", "./boot.js", "./app.js", "./app_bg.wasm"].iter().all(|file| before.contains(file)),
             "{before}"
         );
     }

@@ -16,7 +16,7 @@ use crate::{first_load, npm_tools, wasm_opt};
 
 /// File stem of the script and the main module, as wasm-bindgen names them: `page.js` and `page_bg.wasm`.
 const STEM: &str = "page";
-/// Lists the files of each part, for `cargo xtask size`.
+/// Lists the files of each split, for `cargo xtask size`.
 pub(crate) const PARTS: &str = "parts.json";
 /// The script in which wasm-split loads the parts, until it is bundled.
 const LOADER: &str = "./__wasm_split.js";
@@ -39,6 +39,9 @@ pub(super) fn write(workspace: &Workspace, linked: &Path, staging: &Path) -> Res
     wasm_opt::run(workspace, &Program::find(&folder)?.modules)?;
     let bound = folder.join(format!("{STEM}_bg.wasm"));
     let length = fs::metadata(&bound).context("the main module is missing")?.len();
+    // The script also compiles the inlined modules of a split in advance, so its list includes them.
+    let all_files = folder.join("all_files.json");
+    fs::write(&all_files, &parts).context("could not list the files of the splits")?;
     let mut parts = serde_json::from_slice(parts.as_ref()).context("could not read the list of parts")?;
     let inlined = serde_json::to_string(&take_small_modules(&folder, &mut parts)?)?;
     fs::write(folder.join(PARTS), serde_json::to_vec(&parts)?).context("could not list the parts")?;
@@ -47,11 +50,12 @@ pub(super) fn write(workspace: &Workspace, linked: &Path, staging: &Path) -> Res
     fs::write(&table, inlined).context("could not list the inlined modules")?;
     let options = [
         format!("--alias:inlined-modules={}", table.display()),
+        format!("--alias:split-files={}", all_files.display()),
         format!("--inject:{FETCH}"),
         format!("--define:MAIN_MODULE_BYTES={length}"),
     ];
     npm_tools::bundle(workspace, &folder.join(&script), &options)?;
-    for bundled in [folder.join(LOADER), table] {
+    for bundled in [folder.join(LOADER), table, all_files] {
         fs::remove_file(&bundled).with_context(|| format!("could not remove {}", bundled.display()))?;
     }
 

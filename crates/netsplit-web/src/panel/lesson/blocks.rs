@@ -10,7 +10,7 @@ use super::panel::id;
 use super::prose;
 use crate::browser::address;
 use crate::browser::loading::need;
-use crate::parts::CHECKERS;
+use crate::parts::GOALS;
 use crate::state::model::teaching::answers::Predicted;
 use crate::state::model::teaching::change::{LessonChange, Spot};
 use crate::state::model::teaching::goal_progress::State;
@@ -126,7 +126,7 @@ pub(super) fn goal(app: &AppHandle, learning: &Learning, goal: &Goal) -> Html {
             </p>
             { how_far(&state) }
             if let Some(number) = number.filter(|_| !met && learning.shows_its_run()) {
-                { way_on(app, goal, &need(&CHECKERS).map(|checkers| (checkers.missing)(learning.goals(), number)).unwrap_or_default()) }
+                { way_on(app, goal, &need(&GOALS).map(|goals| (goals.missing)(learning.goals(), number)).unwrap_or_default()) }
             }
             if !met { { way_to_settings(app, goal) } }
             if met && !goal.done.is_empty() { <p>{ prose::spans(app, learning, &goal.done) }</p> }

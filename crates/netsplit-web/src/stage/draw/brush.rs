@@ -13,12 +13,13 @@ use netsplit_view::stage::flights::{Dot, DotLook, Flights, Motion};
 use netsplit_view::stage::node_picture::TimerArc;
 use netsplit_view::stage::scene::Scene;
 use wasm_bindgen::JsCast;
-use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, window};
+use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement};
 
 use super::canvas_bounds::CanvasBounds;
 use super::colours::Colours;
 use super::dim::Dim;
 use super::discs::{Discs, set_font};
+use crate::browser;
 use crate::stage::shown::StageSnapshot;
 use crate::state::stage_contract::Redraw;
 use netsplit_view::stage::board::Board;
@@ -35,12 +36,29 @@ pub struct Brush {
     dots: Vec<Dot>,
     /// The dots of the previous frame.
     earlier_dots: Vec<Dot>,
-    /// The device pixel ratio at which the dots were drawn; `None` once their appearance has changed.
-    drawn_at_ratio: Option<f64>,
+    /// The device pixel ratio.
+    ratio: f64,
+    /// Whether the appearance of the dots has changed since they were drawn.
+    is_outdated: bool,
     /// Where the canvas is, and for which device pixel ratio.
     fitted: Option<(CanvasBounds, f64)>,
     arcs: Vec<Arc>,
     discs: Discs,
+    stroke: Stroke,
+}
+
+/// The colour and the width that the context has for lines. Setting them costs more than drawing a line.
+#[derive(Default)]
+struct Stroke(String, f64);
+
+impl Stroke {
+    fn set(&mut self, context: &CanvasRenderingContext2d, colour: &str, width: f64) {
+        if self.0 != colour || self.1 != width {
+            *self = Self(colour.to_owned(), width);
+            context.set_stroke_style_str(colour);
+            context.set_line_width(width);
+        }
+    }
 }
 
 /// A timer's arc and the value last written to the DOM for it.
@@ -66,10 +84,12 @@ impl Brush {
             dim: Rc::default(),
             dots: Vec::new(),
             earlier_dots: Vec::new(),
-            drawn_at_ratio: None,
+            ratio: 1.0,
+            is_outdated: true,
             fitted: None,
             arcs: Vec::new(),
             discs: Discs::default(),
+            stroke: Stroke::default(),
         }
     }
 
@@ -79,13 +99,13 @@ impl Brush {
         let context = context.and_then(|context| context.dyn_into().ok());
         self.canvas = context.map(|context| (canvas, context));
         self.fitted = None;
-        self.drawn_at_ratio = None;
+        self.is_outdated = true;
     }
 
     /// Sets the content to draw.
     pub fn set(&mut self, shown: &StageSnapshot, board: Board, motion: Motion) {
         self.flights = None;
-        self.drawn_at_ratio = None;
+        self.is_outdated = true;
         self.dim = shown.dim.clone();
         self.scene = (*shown.scene).clone();
         self.fitted.take_if(|_| self.board != board);
@@ -102,24 +122,29 @@ impl Brush {
 
     /// Draws the moving elements.
     pub fn paint(&mut self, run: &dyn Run, redraw: Redraw) {
-        let Some(document) = window().and_then(|window| window.document()) else { return };
-        let Some(root) = document.document_element() else { return };
-        if self.colours.refresh(&root) {
-            self.discs.clear();
-            self.drawn_at_ratio = None;
-        }
         let now = run.now();
         if redraw == Redraw::Everything {
+            self.follow_display();
             self.turn_arcs(now);
         }
         let flights = self.flights.get_or_insert_with(|| Flights::new(run, &self.scene));
         mem::swap(&mut self.dots, &mut self.earlier_dots);
         flights.dots(run, &self.scene, now, self.motion, &mut self.dots);
-        let ratio = crate::browser::window::pixel_ratio();
         // A canvas that was touched is copied to the screen in full, even if it is empty.
-        if self.drawn_at_ratio.replace(ratio) != Some(ratio) || self.dots != self.earlier_dots {
-            self.draw_dots(run, ratio);
+        if mem::take(&mut self.is_outdated) || self.dots != self.earlier_dots {
+            self.draw_dots(run, self.ratio);
         }
+    }
+
+    /// Reads the theme and the device pixel ratio, which change too seldom to ask for in every frame.
+    fn follow_display(&mut self) {
+        let root = browser::document().and_then(|document| document.document_element());
+        if root.is_some_and(|root| self.colours.refresh(&root)) {
+            self.discs.clear();
+            self.is_outdated = true;
+        }
+        let ratio = browser::window::pixel_ratio();
+        self.is_outdated |= mem::replace(&mut self.ratio, ratio) != ratio;
     }
 
     fn turn_arcs(&mut self, now: SimTime) {
@@ -147,11 +172,13 @@ impl Brush {
         let so_far = self.fitted.map_or_else(|| around(Point::new(500.0, 500.0)), |(bounds, _)| bounds);
         let bounds = self.dots.iter().map(|dot| around(dot.at)).fold(so_far, CanvasBounds::union);
         if self.fitted.replace((bounds, ratio)) != Some((bounds, ratio)) {
+            // This resets the context.
             bounds.fit(canvas, ratio);
+            self.stroke = Stroke::default();
+            let [left, top] = [bounds.0.x, bounds.0.y].map(|offset| (offset * ratio).round());
+            // This transformation cannot fail with finite numbers.
+            let _ = context.set_transform(ratio, 0.0, 0.0, ratio, -left, -top);
         }
-        let [left, top] = [bounds.0.x, bounds.0.y].map(|offset| (offset * ratio).round());
-        // These transformations cannot fail with finite numbers.
-        let _ = context.set_transform(ratio, 0.0, 0.0, ratio, -left, -top);
         context.clear_rect(0.0, 0.0, self.board.element.width, self.board.element.height);
         let radius = self.scene.layout.sizes(self.scene.size).dot;
         self.discs.fit(radius, ratio);
@@ -160,14 +187,16 @@ impl Brush {
             let at = self.board.to_px(dot.at);
             let is_lie = run.is_lie(dot.id);
             if self.motion == Motion::Glide && dot.count == 1 && dot.look != DotLook::Held {
-                tail(context, at, dot.heading, radius, self.colours.dot(dot, is_lie).0, fade);
+                self.stroke.set(context, self.colours.dot(dot, is_lie).0, 2.0);
+                tail(context, at, dot.heading, radius, fade);
             }
             let dying = dot.look == DotLook::Dying;
             context.set_global_alpha(fade * if dying { 0.45 } else { 1.0 });
             self.discs.draw(context, dot, is_lie, dot.word(run, &self.scene, &self.dots), at, &self.colours);
             if dying {
                 context.set_global_alpha(fade);
-                cross(context, at, radius * 1.15, &self.colours.wall);
+                self.stroke.set(context, &self.colours.wall, 2.5);
+                cross(context, at, radius * 1.15);
             }
             if dot.count > 1 {
                 number(context, at, dot.count, radius, &self.colours.ink);
@@ -195,22 +224,18 @@ fn arc_of(stage: &Element, node: NodeId) -> Option<Element> {
 }
 
 /// Draws a short trail behind a message to show where it comes from.
-fn tail(context: &CanvasRenderingContext2d, at: Point, heading: f64, radius: f64, colour: &str, fade: f64) {
+fn tail(context: &CanvasRenderingContext2d, at: Point, heading: f64, radius: f64, fade: f64) {
     let (sin, cos) = heading.sin_cos();
     let point = |distance: f64| Point::new(at.x - cos * distance, at.y - sin * distance);
     let (near, far) = (point(radius), point(radius * 3.0));
     context.set_global_alpha(0.5 * fade);
-    context.set_stroke_style_str(colour);
-    context.set_line_width(2.0);
     context.begin_path();
     context.move_to(near.x, near.y);
     context.line_to(far.x, far.y);
     context.stroke();
 }
 
-fn cross(context: &CanvasRenderingContext2d, at: Point, reach: f64, colour: &str) {
-    context.set_stroke_style_str(colour);
-    context.set_line_width(2.5);
+fn cross(context: &CanvasRenderingContext2d, at: Point, reach: f64) {
     context.begin_path();
     for angle in [FRAC_PI_4, 3.0 * FRAC_PI_4] {
         let (sin, cos) = angle.sin_cos();

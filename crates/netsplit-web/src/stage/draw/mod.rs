@@ -13,10 +13,10 @@ pub mod wall_view;
 
 use netsplit_sim::id::{Link as LinkId, NodeId};
 use netsplit_view::drawing::layers::Layer;
-use netsplit_view::drawing::{region, wall as drawing};
+use netsplit_view::drawing::region;
 use netsplit_view::geometry::Point;
 use netsplit_view::stage::link_picture::LinkPicture;
-use netsplit_view::stage::wall_picture::{SideLabel, WallPicture};
+use netsplit_view::stage::wall_picture::WallPicture;
 use yew::prelude::{Html, html};
 
 use self::client::{ClientProps, client};
@@ -28,9 +28,9 @@ use super::input::controller::StageController;
 use super::input::grip_name::{GripName, Stop};
 use super::look::GesturePreview;
 use super::shown::StageSnapshot;
+use super::wall_words::WallWords;
 use crate::state::msg::Selection;
 use crate::widgets::drawing::{drawn, part};
-use netsplit_view::stage::words_place::WordsPlace;
 use netsplit_view::svg::path_data as svg;
 
 /// The inputs for drawing the layers.
@@ -41,6 +41,8 @@ pub struct Layers<'a> {
     pub shown: &'a StageSnapshot,
     /// The preview of a wall in progress.
     pub look: &'a GesturePreview,
+    /// The words that come with walls.
+    pub words: &'a WallWords,
     /// The current selection.
     pub selection: Option<Selection>,
 }
@@ -66,7 +68,7 @@ impl Layers<'_> {
             Layer::Clients => {
                 html! { <g>{ for picture.clients.iter().map(|client| self.client(client)) }</g> }
             }
-            Layer::Sides => html! { <g aria-hidden="true">{ self.words_about_sides() }</g> },
+            Layer::Sides => html! { <g aria-hidden="true">{ drawn(self.words.sides.clone()) }</g> },
             Layer::Messages => html! { <>{ self.flights() }{ self.retiming() }</> },
         }
     }
@@ -126,7 +128,7 @@ impl Layers<'_> {
                 (pieces, picture.name.clone(), if lifted { WallState::Left } else { WallState::Standing })
             }
         };
-        wall(&WallProps {
+        wall(WallProps {
             id: Some(picture.id),
             pieces,
             size: self.controller.board.element,
@@ -139,7 +141,7 @@ impl Layers<'_> {
 
     fn ghost(&self) -> Html {
         match &self.look.ghost {
-            Some((lines, name, stance @ (WallState::Ghost | WallState::Leaving))) => wall(&WallProps {
+            Some((lines, name, stance @ (WallState::Ghost | WallState::Leaving))) => wall(WallProps {
                 id: None,
                 pieces: vec![lines.clone()],
                 size: self.controller.board.element,
@@ -150,24 +152,6 @@ impl Layers<'_> {
             }),
             _ => Html::default(),
         }
-    }
-
-    /// What each side can do: for the wall in progress if there is one, otherwise for the active walls.
-    fn sides(&self) -> &[SideLabel] {
-        if self.look.ghost.is_some() { &self.look.sides } else { &self.shown.content.sides }
-    }
-
-    fn words_about_sides(&self) -> Html {
-        let sides = self.sides();
-        if sides.is_empty() {
-            return Html::default();
-        }
-        let board = &self.controller.board;
-        let mut walls = self.controller.wall_lines(self.look.lifted);
-        walls.extend(self.look.ghost.iter().map(|(lines, ..)| lines.line.clone()));
-        let place =
-            WordsPlace::around(&self.shown.content.labels, &self.shown.content.picture, sides, &walls, board);
-        drawn(drawing::sides(&place))
     }
 
     /// The dragged message: its position, its remaining path, and when it would arrive.

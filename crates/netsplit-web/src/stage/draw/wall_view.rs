@@ -4,7 +4,7 @@ use netsplit_sim::id::WallId;
 use netsplit_view::drawing::wall as drawing;
 use netsplit_view::stage::layout::StageSize;
 use netsplit_words::say;
-use yew::prelude::{Html, classes, html};
+use yew::prelude::{Html, Properties, classes, component, html};
 
 use crate::stage::input::grip_name::GripName;
 use crate::widgets::drawing::{drawn, part};
@@ -28,7 +28,7 @@ pub enum WallState {
 }
 
 /// Properties of a wall.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Properties)]
 pub struct WallProps {
     /// Identifies the wall; `None` for a new one.
     pub id: Option<WallId>,
@@ -46,15 +46,18 @@ pub struct WallProps {
     pub stop: bool,
 }
 
-/// Renders a wall. The hatching runs across the wall at any orientation.
-pub fn wall(props: &WallProps) -> Html {
+/// Renders a wall. It is a component, so that its hatching is computed only when the wall changes.
+pub fn wall(props: WallProps) -> Html {
+    let key = props.id.map_or(-1, |id| i64::from(id.0));
+    html! { <Wall {key} ..props /> }
+}
+
+#[component]
+fn Wall(props: &WallProps) -> Html {
     let drawing: Html = props.pieces.iter().map(|lines| piece(lines, props.size)).collect();
     match (props.id, props.stance) {
         (Some(id), WallState::Standing | WallState::Grabbed) => standing(props, id, drawing),
-        _ => {
-            let key = props.id.map_or(-1, |id| i64::from(id.0));
-            html! { <g {key} class={classes!("wall", stance_class(props.stance))}>{ drawing }</g> }
-        }
+        _ => html! { <g class={classes!("wall", stance_class(props.stance))}>{ drawing }</g> },
     }
 }
 
@@ -77,7 +80,7 @@ fn standing(props: &WallProps, id: WallId, drawing: Html) -> Html {
     let ends = props.pieces.first().and_then(|lines| lines.line.first().zip(lines.line.last()));
     let middle = ends.map(|(a, b)| a.towards(*b, 0.5).x);
     html! {
-        <g key={i64::from(id.0)} {class} data-grip={GripName::Wall(id).to_string()} tabindex={if props.stop { "0" } else { "-1" }}
+        <g {class} data-grip={GripName::Wall(id).to_string()} tabindex={if props.stop { "0" } else { "-1" }}
             role={if grabbed { "slider" } else { "button" }} aria-label={say!("wall {name}", name = props.name)}
             aria-haspopup={(!grabbed).then_some("menu")} aria-valuetext={grabbed.then(|| props.name.clone())}
             aria-valuenow={middle.filter(|_| grabbed).map(svg::num)}>

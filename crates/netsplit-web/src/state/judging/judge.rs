@@ -3,14 +3,16 @@
 use std::sync::Arc;
 
 use netsplit_checkers::history::{History, Operation, Row};
-use netsplit_checkers::search::{Budget, Search, begin, begin_with};
+use netsplit_checkers::search::{Budget, Search, begin_linearizable, begin_regular};
 use netsplit_checkers::session::Sessions;
 use netsplit_checkers::verdict::{Consistency, Verdict, Witness};
+use netsplit_parts::Missing;
 use netsplit_sim::id::Step;
 use netsplit_view::history::claims::Standing;
 
 use super::fingerprint::HistoryFingerprint;
 use super::found::Findings;
+use crate::parts::ALL_CHECKERS;
 
 /// A history to check.
 #[derive(Clone, Debug)]
@@ -65,6 +67,13 @@ impl Judge {
     /// The claims being checked.
     pub fn asked(&self) -> &[Consistency] {
         &self.asked
+    }
+
+    /// The part that a claim needs, if it is not loaded.
+    pub(crate) fn missing(&self) -> Option<Missing> {
+        let is_usual =
+            |what: &Consistency| matches!(what, Consistency::Linearizable(_) | Consistency::Regular(_));
+        ALL_CHECKERS.get().err().filter(|_| !self.asked.iter().all(is_usual))
     }
 
     /// The status of a claim about a history. `is_past` returns whether the history after some step is a prefix of it.
@@ -135,7 +144,13 @@ impl Judge {
     ) -> Option<Box<RunningCheck>> {
         let what = self.wanted(here, is_past)?;
         let history = Arc::clone(&here.history);
-        let search = begin_with(what, Arc::clone(&history), &here.sessions, Budget::USUAL);
+        let (sessions, budget) = (&here.sessions, Budget::USUAL);
+        let search = match what {
+            Consistency::Linearizable(model) => begin_linearizable(model, &history, budget),
+            Consistency::Regular(model) => begin_regular(model, Arc::clone(&history), sessions, budget),
+            // Until that part has loaded, the claim is shown as being checked.
+            _ => (ALL_CHECKERS.get().ok()?.begin)(what, Arc::clone(&history), sessions, budget),
+        };
         let (print, step) = (here.print, here.step);
         Some(Box::new(RunningCheck { what, print, step, history, search, proof: None }))
     }
@@ -148,12 +163,13 @@ impl RunningCheck {
             (Some(proof), Verdict::Ok(best)) => Ok(Verdict::Violation(Witness { best, ..proof })),
             (Some(proof), _) => Ok(Verdict::Violation(proof)),
             (None, Verdict::Violation(proof))
-                if proof.best.0.is_empty() && matches!(self.what, Consistency::Linearizable(_)) =>
+                if proof.best.0.is_empty()
+                    && let Consistency::Linearizable(model) = self.what =>
             {
                 let Some(before) = before(&self.history, proof.stuck) else {
                     return Ok(Verdict::Violation(proof));
                 };
-                self.search = begin(self.what, Arc::new(before), Budget::USUAL);
+                self.search = begin_linearizable(model, &before, Budget::USUAL);
                 self.proof = Some(proof);
                 Err(self)
             }

@@ -1,8 +1,11 @@
 //! Checks a run's history as the cursor moves.
 
+use std::rc::Rc;
 use std::sync::Arc;
 
 use netsplit_checkers::verdict::Consistency;
+use netsplit_parts::Missing;
+use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::id::Step;
@@ -20,6 +23,8 @@ use super::judge::{HistoryToCheck, Judge, Searched};
 #[derive(Default)]
 pub struct LiveResults {
     judge: Judge,
+    /// The arguments from which the claims were derived. Deriving them reads every parameter, or a script.
+    asked_about: Option<(Rc<RunRecord>, bool)>,
     here: Option<(HistorySummary, HistoryToCheck)>,
     /// The number of frames since the history was last read.
     waited: usize,
@@ -46,8 +51,21 @@ struct HistorySummary {
 }
 
 impl LiveResults {
+    /// Checks the claims of a record's summary, or `all` that apply to it.
+    pub(crate) fn ask_about(&mut self, record: &Rc<RunRecord>, all: bool) {
+        if !self
+            .asked_about
+            .as_ref()
+            .is_some_and(|(known, was_all)| Rc::ptr_eq(known, record) && *was_all == all)
+        {
+            self.ask(claims(&record.scenario, all));
+            self.asked_about = Some((Rc::clone(record), all));
+        }
+    }
+
     /// Sets the claims to check, the headline claim first.
     pub fn ask(&mut self, asked: Vec<Consistency>) {
+        self.asked_about = None;
         self.incremental.take_if(|_| asked != self.judge.asked());
         self.judge.ask(asked);
     }
@@ -55,6 +73,11 @@ impl LiveResults {
     /// The claims being checked.
     pub fn asked(&self) -> &[Consistency] {
         self.judge.asked()
+    }
+
+    /// The part that one of them needs, if it is not loaded.
+    pub(crate) fn missing(&self) -> Option<Missing> {
+        self.judge.missing()
     }
 
     /// The history that was last read. It extends to the cursor unless the run is playing.
@@ -139,6 +162,19 @@ impl LiveResults {
             .map(|history| (seen, HistoryToCheck { print, step, history, sessions: judge::sessions(run) }));
         true
     }
+}
+
+/// The claims to check for a run: those of its summary, and all others while the user is viewing them. A service
+/// map makes none.
+fn claims(scenario: &Scenario, all: bool) -> Vec<Consistency> {
+    let shown = judge::shown_claim(scenario);
+    let mut asked = Vec::from_iter(shown.into_iter().chain(shown.and_then(HistoryCheck::stronger_model)));
+    if all && shown.is_some() {
+        let mut others = judge::model(scenario).map(Consistency::of).unwrap_or_default();
+        others.retain(|other| !asked.contains(other));
+        asked.extend(others);
+    }
+    asked
 }
 
 /// Returns a test for whether the history after some step is a prefix of the one that is checked.

@@ -2,11 +2,9 @@
 
 use std::cell::Cell;
 
-use netsplit_checkers::verdict::Consistency;
-use netsplit_scenarios::registry::judge;
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::Step;
-use netsplit_view::summary::{HistoryCheck, Summary};
+use netsplit_view::summary::Summary;
 use netsplit_words::say;
 
 use super::import::Import;
@@ -15,7 +13,7 @@ use super::{Effects, Model, NoticeTone, Ui};
 use crate::parts::CHECKERS;
 use crate::state::judging::LiveResults;
 use crate::state::msg::{Panel, Selection};
-use crate::state::session::{Place, Session};
+use crate::state::session::Place;
 use crate::state::stage_contract::Side;
 
 /// Time budget for searching, per frame.
@@ -64,10 +62,10 @@ impl Model {
     /// Searches while `goes_on` returns true. Returns whether work remains.
     pub(crate) fn search(&mut self, plays: bool, goes_on: &dyn Fn() -> bool) -> bool {
         let all = self.ui.shows(Panel::History);
-        self.live.ask(asked(&self.sides.active, all && self.import.is_none()));
+        self.live.ask_about(self.sides.active.shared_record(), all && self.import.is_none());
         let mut searched = vec![self.live.follow(self.sides.active.run(), plays, goes_on)];
         if let Some(versus) = &mut self.sides.versus {
-            versus.live.ask(asked(&versus.session, false));
+            versus.live.ask_about(versus.session.shared_record(), false);
             searched.push(versus.live.follow(versus.session.run(), plays, goes_on));
         }
         if let Some(import) = self.import.as_mut().filter(|_| all) {
@@ -155,19 +153,6 @@ impl Model {
         }
         Effects::default()
     }
-}
-
-/// The claims to check for a run: those of its summary, and all others while the user is viewing them. A service
-/// map makes none.
-fn asked(session: &Session, all: bool) -> Vec<Consistency> {
-    let shown = judge::shown_claim(session.scenario());
-    let mut asked = Vec::from_iter(shown.into_iter().chain(shown.and_then(HistoryCheck::stronger_model)));
-    if all && shown.is_some() {
-        let mut others = judge::model(session.scenario()).map(Consistency::of).unwrap_or_default();
-        others.retain(|other| !asked.contains(other));
-        asked.extend(others);
-    }
-    asked
 }
 
 impl Ui {

@@ -32,6 +32,7 @@ pub use self::sides::versus::{CompareWith, Versus};
 pub use self::ui::notice::{Notice, NoticeTone, Offer};
 pub use exercise::exercise_key;
 pub use menu::{MenuAction, usual_items};
+pub(crate) use opening::needs_to_start;
 pub use opening::{cold_start, needs_to_open};
 pub use predicting::Prediction;
 pub use sides::Sides;
@@ -57,6 +58,8 @@ use crate::browser::language;
 pub struct Model {
     sides: Sides,
     live: LiveResults,
+    /// Whether a search for a verdict is unfinished.
+    is_judging: bool,
     import: Option<Import>,
     lesson: Option<Learning>,
     lesson_draft: Option<LessonDraft>,

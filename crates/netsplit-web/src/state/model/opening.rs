@@ -30,7 +30,7 @@ use crate::state::stage_contract::Side;
 /// The actions offered when a link cannot be opened.
 const WAYS_OUT: &[Offer] = &[Offer::Paste, Offer::Gallery, Offer::StartEmpty];
 
-/// Builds the model that the URL asks for. A bad link gives the first scenario, paused at its start, with an
+/// Builds the model that the URL asks for. A bad link gives a scenario of the gallery, paused at its start, with an
 /// error notice; it never silently opens something else.
 pub fn cold_start(fragment: &str, options: Options, still: bool) -> Model {
     let still = match options.motion {
@@ -38,8 +38,9 @@ pub fn cold_start(fragment: &str, options: Options, still: bool) -> Model {
         Motion::Reduce => true,
         Motion::Full => false,
     };
-    let first = link::load(&Fragment::default()).and_then(|opened| Ok(Session::new(opened, Vec::new())?));
-    let session = first.expect("a test opens the first scenario of the gallery");
+    let placeholder = needs::placeholder().expect("the page is mounted only after `needs_to_start`");
+    let session = link::load(&placeholder).and_then(|opened| Ok(Session::new(opened, Vec::new())?));
+    let session = session.expect("a test opens every scenario of the gallery");
     let mut model = Model {
         playback: Playback::new(session.scenario().speed, still),
         sides: super::Sides { active: session, versus: None, act: Act::default() },
@@ -56,6 +57,7 @@ pub fn cold_start(fragment: &str, options: Options, still: bool) -> Model {
         ran_lines: super::ran_lines::RanLines::default(),
         revision: 0,
         runs: 0,
+        is_judging: true,
     };
     for warning in model.options.warnings.clone() {
         model.ui.warn(warning);
@@ -64,6 +66,16 @@ pub fn cold_start(fragment: &str, options: Options, still: bool) -> Model {
         model.ui.postpone(part, Msg::Open(fragment.to_owned(), Origin::Start));
     }
     model
+}
+
+/// Checks which part must be loaded for [`cold_start`].
+pub(crate) fn needs_to_start(fragment: &str, document: Option<&str>) -> Result<(), Missing> {
+    needs_to_open(fragment, document)?;
+    if document.is_some() && fragment.len() <= 1 {
+        // The bare address opens before the document does.
+        needs_to_open("", None)?;
+    }
+    needs::placeholder().map(drop)
 }
 
 /// Checks which part must be loaded to open a fragment or, without a fragment, the document.
@@ -175,7 +187,7 @@ impl Model {
         if is_exercise(text) {
             return self.open_exercise(text);
         }
-        fragment.iter().try_for_each(needs::of_fragment)?;
+        fragment.iter().try_for_each(needs::of_second_run)?;
         let opened = fragment.and_then(|fragment| Ok((link::load_text(&fragment, text)?, fragment.unknown)));
         Ok(match opened {
             Ok((opened, unknown)) => self.take(opened, unknown, false, Origin::Inside),

@@ -7,7 +7,7 @@ use super::changing::no_wall;
 use super::teaching::change::LessonChange;
 use super::ui::diagram::{Bounds, DiagramChange};
 use super::{Effects, Model, NoticeTone, Ui};
-use crate::parts::{ANALYSIS, CHECKERS, CONTROLS, DIALOGS, LESSONS, MAP_EDITOR};
+use crate::parts::{ANALYSIS, CONTROLS, DIALOGS, GOALS, LESSONS, MAP_EDITOR};
 use crate::state::msg::{Dialog, Msg, Panel, Popover, Selection};
 use crate::state::panel::Area;
 use crate::state::playback::{Drive, Ticked};
@@ -66,10 +66,10 @@ impl Model {
         if !behind && let Ok(dialogs) = DIALOGS.get() {
             (dialogs.find_parting)(self);
         }
-        let judging = self.judge_a_little();
+        self.is_judging = self.judge_a_little();
         let learning = self.learn_a_little();
         let finding = self.find_lines_a_little();
-        Effects { frames: effects.frames || behind || judging || learning || finding, ..effects }
+        Effects { frames: effects.frames || behind || self.is_judging || learning || finding, ..effects }
     }
 
     /// Moves the cursor after `elapsed` milliseconds; `clock` reads milliseconds.
@@ -103,13 +103,16 @@ impl Model {
         {
             (dialogs.find_parting)(self);
         }
-        let judging = self.judge(clock);
+        // Most frames of a slow run have no event, and so nothing new to check.
+        if self.is_judging || rests || after.1 != before.1 || self.sides.versus.is_some() {
+            self.is_judging = self.judge(clock);
+        }
         let until = clock() + LEARN_MS;
-        let learning = CHECKERS.get().is_ok_and(|checkers| (checkers.learn)(self, &|| clock() < until));
+        let learning = GOALS.get().is_ok_and(|goals| (goals.learn)(self, &|| clock() < until));
         let until = clock() + LINES_MS;
         let finding = self.find_lines(&|| clock() < until);
         let effects = if rests { Effects::rested() } else { Effects::moving() };
-        Effects { frames: effects.frames || behind || judging || learning || finding, ..effects }
+        Effects { frames: effects.frames || behind || self.is_judging || learning || finding, ..effects }
     }
 
     /// Pages a zoomed timeline window when the cursor leaves it.

@@ -4,7 +4,7 @@
 use netsplit_parts::Missing;
 
 use super::{Effects, Model, Ui};
-use crate::parts::{CHECKERS, CONTROLS, DIALOGS};
+use crate::parts::{CHECKERS, CONTROLS, DIALOGS, GOALS, LAB};
 use crate::state::msg::Msg;
 
 fn opens(msg: &Msg) -> bool {
@@ -28,10 +28,21 @@ impl Ui {
 impl Model {
     /// The parts that queued messages wait for, and those needed to analyse the runs that are shown.
     pub fn awaited(&self) -> Vec<Missing> {
-        // Load the controls first: nearly every user action waits for them.
-        let verdicts = CONTROLS.get().and(CHECKERS.get()).err();
+        // Outside a lab, load the controls first: nearly every user action waits for them.
+        let verdicts = LAB.get().and(CHECKERS.get()).err();
+        let controls = CONTROLS.get().err();
+        let run = if verdicts.is_some() && self.lab().is_some() { verdicts } else { controls.or(verdicts) };
+        let goals = GOALS.get().err().filter(|_| controls.is_none() && self.lesson.is_some());
         let parting = CONTROLS.get().and(DIALOGS.get()).err().filter(|_| self.sides.versus.is_some());
-        self.ui.waiting.iter().map(|(part, _)| *part).chain(verdicts).chain(parting).collect()
+        self.ui
+            .waiting
+            .iter()
+            .map(|(part, _)| *part)
+            .chain(run)
+            .chain(self.live.missing())
+            .chain(goals)
+            .chain(parting)
+            .collect()
     }
 
     /// Removes and returns the oldest message whose part has loaded.

@@ -14,7 +14,7 @@ use netsplit_view::summary::Finding;
 
 use super::FoundRun;
 use super::budget::{self, IDLE};
-use crate::parts::CHECKERS;
+use crate::parts::ALL_CHECKERS;
 
 /// Identifies a branch, even after it has been deleted and restored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -243,7 +243,7 @@ impl Branch {
     }
 
     fn outcome_here(&self) -> Option<(Step, Finding)> {
-        Some((self.run.step(), (CHECKERS.get().ok()?.outcome)(&*self.run, &self.record)))
+        Some((self.run.step(), (ALL_CHECKERS.get().ok()?.outcome)(&*self.run, &self.record)))
     }
 
     /// The latest moment that has been viewed or is scheduled.

@@ -136,6 +136,11 @@ impl Session {
         self.branch().record()
     }
 
+    /// The same, shared. While a clone is held, a change gives the session another pointer.
+    pub(crate) fn shared_record(&self) -> &Rc<RunRecord> {
+        &self.branch().record
+    }
+
     /// The run as it was opened, which a reset restores.
     pub fn opened(&self) -> &RunRecord {
         &self.opened

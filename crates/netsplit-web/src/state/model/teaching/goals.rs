@@ -9,7 +9,7 @@ use netsplit_words::say;
 
 use super::super::Model;
 use super::change::GoalMet;
-use crate::parts::CHECKERS;
+use crate::parts::GOALS;
 use crate::state::stage_contract::Side;
 
 /// Number of events checked for goals per UI message.
@@ -36,8 +36,8 @@ impl Model {
     /// Like `learn`, but with a budget too small to notice.
     pub(in crate::state::model) fn learn_a_little(&mut self) -> bool {
         let left = Cell::new(LITTLE);
-        let Ok(checkers) = CHECKERS.get() else { return false };
-        (checkers.learn)(self, &|| {
+        let Ok(goals) = GOALS.get() else { return false };
+        (goals.learn)(self, &|| {
             left.set(left.get().saturating_sub(1));
             left.get() > 0
         })

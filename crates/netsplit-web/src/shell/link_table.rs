@@ -1,0 +1,31 @@
+//! The table from which `www/boot/link.js` knows the splits that a link needs, before the module has loaded.
+//! `cargo xtask accept` regenerates it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use expect_test::expect_file;
+use netsplit_parts::AnyPart;
+use netsplit_scenarios::gallery::labs;
+use netsplit_scenarios::input::needs;
+use netsplit_scenarios::lesson;
+use serde_json::json;
+
+use crate::parts::{CHECKERS, LAB, LESSONS};
+
+#[test]
+fn the_table_has_the_splits_of_every_protocol_and_lesson() {
+    let protocols = BTreeMap::from_iter(needs::protocol_parts().map(|(name, part)| (name, part.split())));
+    let of_lesson = |name| BTreeSet::from_iter(needs::lesson_parts(name).map(AnyPart::split));
+    let lessons = BTreeMap::from_iter(lesson::all().iter().map(|item| (item.name, of_lesson(item.name))));
+    let table = json!({
+        "bare": labs::OPENING,
+        "defaultProtocol": needs::DEFAULT_PROTOCOL,
+        "protocols": protocols,
+        "lessons": lessons,
+        "ofLab": BTreeSet::from([LAB.split(), CHECKERS.split()]),
+        "ofLesson": LESSONS.split(),
+        "ofTranslation": needs::translations().split(),
+    });
+    let element = format!("<div id=\"link-table\" hidden>{table}</div>\n");
+    expect_file!["../../../../www/boot/link_table.html"].assert_eq(&element);
+}

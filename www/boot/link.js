@@ -1,0 +1,80 @@
+// Reads the link before the module has loaded, and tells the other scripts as `netsplit.opening`: the splits that
+// it needs first, and the picture of its lab.
+//
+// This is only a forecast. The module reads the link properly, reports its errors, and loads whatever is still missing.
+// crates/netsplit-web/src/shell/link_table.rs writes the table, so that this script knows no protocol.
+(() => {
+  /**
+   * @type {{ bare: string, defaultProtocol: string, protocols: Record<string, string>, lessons: Record<string, string[]>,
+   *   ofLab: string[], ofLesson: string, ofTranslation: string }}
+   */
+  const table = JSON.parse(document.getElementById('link-table')?.textContent || '{}');
+  const pictures = [.../** @type {NodeListOf<SVGElement>} */ (document.querySelectorAll('.shell-picture > svg'))];
+
+  /** A longer payload could unpack to megabytes. */
+  const LONGEST_PAYLOAD = 8000;
+
+  /**
+   * @typedef {{ protocol?: string, lab?: string, nodes?: number, regions?: unknown }} RunDocument
+   * @typedef {{ protocol: string, isLab: boolean, picture?: SVGElement }} Run
+   */
+
+  /** @param {SVGElement} picture */
+  const scenariosOf = (picture) => String(picture.dataset.scenarios).split(' ');
+
+  /**
+   * @param {string} name A path of the gallery, which starts with its protocol.
+   * @returns {Run}
+   */
+  function ofGallery(name) {
+    const [path] = name.split('@');
+    const picture = pictures.find((it) => scenariosOf(it).includes(path));
+    return { protocol: path.split('/')[0], isLab: Boolean(picture), picture };
+  }
+
+  /**
+   * @param {string} payload
+   * @returns {Promise<RunDocument>}
+   */
+  async function unpack(payload) {
+    const [envelope, text] = payload.split('.');
+    const bytes = Uint8Array.from(atob(text.replace(/-/g, '+').replace(/_/g, '/')), (byte) => byte.charCodeAt(0));
+    const stream = new Blob([bytes]).stream();
+    return new Response(envelope === 'z1' ? stream.pipeThrough(new DecompressionStream('deflate-raw')) : stream).json();
+  }
+
+  /**
+   * @param {string} payload
+   * @returns {Promise<Run>}
+   */
+  async function ofPayload(payload) {
+    // A damaged payload, or a browser without the decompression, gets the forecast for an empty document.
+    const unpacked = payload.length > LONGEST_PAYLOAD ? null : await unpack(payload).catch(() => null);
+    const { protocol = table.defaultProtocol, lab, nodes = 5, regions } = unpacked || {};
+    /** @param {SVGElement} picture */
+    const suits = (picture) =>
+      scenariosOf(picture)[0].startsWith(`${protocol}/`) && picture.dataset.servers === String(nodes);
+    return { protocol, isLab: Boolean(lab), picture: lab && !regions ? pictures.find(suits) : undefined };
+  }
+
+  /** @param {string} source */
+  const runOf = (source) => (source.includes('/') ? ofGallery(source) : ofPayload(source));
+
+  /** @returns {Promise<Opening>} */
+  async function read() {
+    const items = new URLSearchParams(location.hash.slice(1).replace(/&amp;/g, '&'));
+    const lesson = items.get('lesson')?.split('/')[0];
+    const first = items.get('scenario') || items.get('s') || (location.hash.length < 2 ? table.bare : '');
+    const runs = await Promise.all([first, items.get('vs') || ''].filter(Boolean).map(runOf));
+    const protocols = runs.length || lesson ? runs.map((run) => run.protocol) : [table.defaultProtocol];
+    const splits = protocols.map((protocol) => table.protocols[protocol]);
+    if (lesson) {
+      const isTranslated = Boolean(netsplit.wordsFile());
+      return { splits: splits.concat(table.ofLesson, table.lessons[lesson], isTranslated ? table.ofTranslation : []) };
+    }
+    const lab = runs.length === 1 && runs[0].isLab ? runs[0] : undefined;
+    return { splits: splits.concat(lab ? table.ofLab : []), picture: lab?.picture };
+  }
+
+  netsplit.opening = read();
+})();
