@@ -59,6 +59,31 @@ async fn fifty_nodes_and_two_thousand_messages() {
     .await;
 }
 
+#[tokio::test]
+async fn the_cap_lab_with_a_wall() {
+    tell("bench-frames-lab", async |story| {
+        let page = story.cold().await;
+        page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": WATCH })).await;
+        let mut seen = Vec::new();
+        for _ in 0..TIMES {
+            page.visit("about:blank").await;
+            page.go("#scenario=register/lab-cp").await;
+            page.click("document.querySelector('.invitation')").await;
+            seen.push(sample(&page).await);
+        }
+        keep(&rows("CAP lab with a wall", &seen), "page");
+    })
+    .await;
+}
+
+async fn sample(page: &Page) -> Value {
+    page.until("it plays", "isPlaying()").await;
+    sleep(Duration::from_secs(1)).await;
+    page.script("window.frames_seen.length = 0;").await;
+    sleep(LONG).await;
+    page.look("window.frames_seen").await
+}
+
 async fn watch(what: &str, fragment: &str, page: &Page) {
     page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": WATCH })).await;
     for speed in [1, 10] {
@@ -67,11 +92,7 @@ async fn watch(what: &str, fragment: &str, page: &Page) {
             // Navigate away so that the page restarts.
             page.visit("about:blank").await;
             page.go(&format!("?play=1&speed={speed}{fragment}")).await;
-            page.until("it plays", "isPlaying()").await;
-            sleep(Duration::from_secs(1)).await;
-            page.script("window.frames_seen.length = 0;").await;
-            sleep(LONG).await;
-            seen.push(page.look("window.frames_seen").await);
+            seen.push(sample(page).await);
         }
         keep(&rows(&format!("{what} at ×{speed}"), &seen), "page");
     }
@@ -81,6 +102,11 @@ fn rows(what: &str, seen: &[Value]) -> Vec<Row> {
     let each = |measure: &dyn Fn(&Value) -> f64| seen.iter().map(measure).collect::<Vec<f64>>();
     let quantile = |part| each(&move |frames| script(frames).value_at_quantile(part) as f64 / 1_000.0);
     vec![
+        Row::new(
+            format!("frame script, {what}: mean"),
+            "ms",
+            each(&|frames| script(frames).mean() / 1_000.0),
+        ),
         Row::new(format!("frame script, {what}: p50"), "ms", quantile(0.5)),
         Row::new(format!("frame script, {what}: p95"), "ms", quantile(0.95)),
         Row::new(format!("frame script, {what}: longest"), "ms", quantile(1.0)),

@@ -1,6 +1,6 @@
 //! A minimal per-test static host with a copy of the page. It can be stopped and updated, and it records
 //! requests. Like the simplest hosts, it declares a file's content type and nothing else; but like good
-//! hosts, it sends `x.br` instead of `x` if that file exists and the client accepts it.
+//! hosts, it sends `x.br` or `x.gz` instead of `x` if that file exists and the client accepts it.
 
 use std::fs;
 use std::io::{self, BufRead, BufReader, Write};
@@ -134,8 +134,8 @@ fn answer(mut visitor: &TcpStream, copy: &Path, under: &str, requests: &Mutex<Re
     let Some(path) = lines.next().and_then(|line| line.split(' ').nth(1).map(str::to_owned)) else { return };
     let heads: Vec<String> =
         lines.take_while(|line| !line.is_empty()).map(|line| line.to_lowercase()).collect();
-    let reads_brotli = heads.iter().any(|line| line.starts_with("accept-encoding:") && line.contains("br"));
-    let reply = file_of(&path, under).and_then(|name| reply(&copy.join(name), reads_brotli));
+    let accepted = heads.iter().find_map(|line| line.strip_prefix("accept-encoding:")).unwrap_or_default();
+    let reply = file_of(&path, under).and_then(|name| reply(&copy.join(name), accepted));
     let reply = reply.unwrap_or_else(|| {
         b"HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\nConnection: close\r\n\r\n".to_vec()
     });
@@ -149,11 +149,13 @@ fn answer(mut visitor: &TcpStream, copy: &Path, under: &str, requests: &Mutex<Re
 }
 
 /// Returns the response headers and body.
-fn reply(file: &Path, reads_brotli: bool) -> Option<Vec<u8>> {
+fn reply(file: &Path, accepted: &str) -> Option<Vec<u8>> {
     let name = file.to_string_lossy();
-    let packed = fs::read(format!("{name}.br")).ok().filter(|_| reads_brotli);
-    let encoding = if packed.is_some() { "Content-Encoding: br\r\n" } else { "" };
-    let body = packed.or_else(|| fs::read(file).ok())?;
+    let packed = [("br", "br"), ("gzip", "gz")].into_iter().find_map(|(encoding, ending)| {
+        let body = fs::read(format!("{name}.{ending}")).ok().filter(|_| accepted.contains(encoding))?;
+        Some((format!("Content-Encoding: {encoding}\r\n"), body))
+    });
+    let (encoding, body) = packed.or_else(|| Some((String::new(), fs::read(file).ok()?)))?;
     let (kind, length) = (content_type(&name), body.len());
     let head = format!(
         "HTTP/1.1 200 OK\r\nContent-Type: {kind}\r\n{encoding}Content-Length: {length}\r\nConnection: close\r\n\r\n"

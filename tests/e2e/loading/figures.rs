@@ -9,45 +9,55 @@ use serde_json::{Value, json};
 use crate::bench::keep;
 use crate::harness::{Page, Site, Story, hurry, tell_within};
 
-const WAYS_IN: [(&str, &str); 9] = [
-    ("bare address", ""),
-    ("Raft link", "#scenario=raft/minority-leader@1"),
-    ("Raft embed", "?embed=1#scenario=raft/minority-leader@1"),
-    ("register link", "#scenario=register/lab-cp"),
-    ("quorum link", "#scenario=quorum-replication/lab-nrw"),
-    ("lesson", "#lesson=first-cut"),
-    ("PBFT link", "#scenario=pbft/four-servers"),
-    ("service map", "#scenario=services/shop"),
-    ("script", "#scenario=script/bully-election"),
+/// The address of each way in, and the elements that its visitor waits for besides the cluster.
+type WayIn = (&'static str, &'static str, &'static [&'static str]);
+
+const LAB: &[&str] = &[".lab", ".outcome"];
+const LABS: [WayIn; 4] = [
+    ("start page", "", LAB),
+    ("CAP lab", "#scenario=register/lab-cp", LAB),
+    ("CAP embed", "?embed=1#scenario=register/lab-cp", LAB),
+    ("quorum lab", "#scenario=quorum-replication/lab-nrw", LAB),
+];
+const OTHERS: [WayIn; 6] = [
+    ("Raft link", "#scenario=raft/minority-leader@1", &[]),
+    ("Raft embed", "?embed=1#scenario=raft/minority-leader@1", &[]),
+    ("lesson", "#lesson=first-cut", &[".lesson-beat"]),
+    ("PBFT link", "#scenario=pbft/four-servers", &[]),
+    ("service map", "#scenario=services/shop", &[]),
+    ("script", "#scenario=script/bully-election", &[]),
 ];
 
-/// Runs before the page's own scripts. `seen` records the first frame in which each element had a size, and
-/// the time of the last click.
+/// Runs before the page's own scripts. `seen` records the first frame in which each element had a size, the first in
+/// which all of `awaited` had one too, and the time of the last click.
 const WATCH: &str = "{
     window.long_tasks = [];
     new PerformanceObserver((list) => window.long_tasks.push(...list.getEntries()
       .map(({ startTime, duration }) => ({ startTime, duration })))).observe({ type: 'longtask', buffered: true });
     window.seen = {};
     addEventListener('click', ({ timeStamp }) => { seen.click = timeStamp; }, true);
-    const THINGS = { picture: '.shell-picture svg, .stage-svg .node', run: '.stage-svg .node', wall: '.wall-label', link: 'dialog[open] input' };
+    const THINGS = { picture: '.shell-picture > .is-shown, .stage-svg .node', run: '.stage-svg .node', wall: '.wall-label', link: 'dialog[open] input' };
+    const isShown = (selector) => document.querySelector(selector)?.getClientRects().length;
     const look = () => {
       for (const [name, selector] of Object.entries(THINGS)) {
-        if (!seen[name] && document.querySelector(selector)?.getClientRects().length) seen[name] = performance.now();
+        if (!seen[name] && isShown(selector)) seen[name] = performance.now();
       }
+      if (seen.run && awaited.every(isShown)) seen.complete ??= performance.now();
       requestAnimationFrame(look);
     };
     look();
   }";
-/// A file counts towards the size if it had loaded by the time the run appeared on the stage.
+/// A file counts towards the size if it had loaded by the time the page was complete.
 const FIGURES: &str = "(() => {
     const loaded = [performance.getEntriesByType('navigation')[0], ...performance.getEntriesByType('resource')];
     const longest = (tasks) => Math.max(0, ...tasks.map(({ duration }) => duration));
     const since = (time) => time && time - seen.run;
     return {
-      weight: loaded.filter(({ responseEnd }) => responseEnd > 0 && responseEnd < seen.run)
+      weight: loaded.filter(({ responseEnd }) => responseEnd > 0 && responseEnd < seen.complete)
         .reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0) / 1_000,
       picture: seen.picture,
       run: seen.run,
+      complete: seen.complete,
       longest: longest(long_tasks.filter(({ startTime }) => startTime < seen.run)),
       longest_since: longest(long_tasks.filter(({ startTime }) => startTime >= seen.run)),
       click: since(seen.click),
@@ -59,10 +69,10 @@ const FIGURES: &str = "(() => {
 /// A key of [`FIGURES`], its description, and its unit.
 type Figure = (&'static str, &'static str, &'static str);
 
-const OF_ALL: [Figure; 2] =
-    [("weight", "weight until the run is on the stage", "kB"), ("run", "run on the stage", "ms")];
-const OF_THE_BARE_ADDRESS: [Figure; 2] =
-    [("picture", "first picture", "ms"), ("longest", "longest task until the run is on the stage", "ms")];
+const OF_ALL: [Figure; 3] =
+    [("weight", "weight until complete", "kB"), ("run", "cluster", "ms"), ("complete", "complete", "ms")];
+const OF_LABS: [Figure; 2] =
+    [("picture", "first picture", "ms"), ("longest", "longest task until the cluster", "ms")];
 const IN_A_HURRY: [Figure; 4] = [
     ("click", "Share is tapped, after the run appeared", "ms"),
     ("wall", "the wall stands", "ms"),
@@ -75,28 +85,49 @@ const LONGEST: Duration = Duration::from_secs(900);
 
 #[tokio::test]
 async fn on_a_desk() {
-    tell_within(LONGEST, "figures-desk", async |story| ways_in(story, "desktop", async |_| {}).await).await;
+    let ways = [&LABS[..], &OTHERS].concat();
+    tell_within(LONGEST, "figures-desk", async move |story| {
+        visit(story, &ways, "desktop", async |_| {}).await;
+    })
+    .await;
 }
 
 #[tokio::test]
 async fn on_a_phone() {
-    tell_within(LONGEST, "figures-phone", async |story| ways_in(story, PHONE, Page::be_a_phone).await).await;
+    let ways = [&LABS[..], &OTHERS].concat();
+    tell_within(LONGEST, "figures-phone", async move |story| {
+        visit(story, &ways, PHONE, Page::be_a_phone).await;
+    })
+    .await;
 }
 
-async fn ways_in(story: &Story, place: &str, become_it: impl AsyncFn(&Page)) {
+/// GitHub Pages has no brotli.
+#[tokio::test]
+async fn on_a_phone_with_gzip() {
+    let become_it = async |page: &Page| {
+        page.be_a_phone().await;
+        page.dev_tools("Network.setAcceptedEncodings", json!({ "encodings": ["gzip"] })).await;
+    };
+    tell_within(LONGEST, "figures-gzip", async move |story| {
+        visit(story, &LABS, "phone, gzip", become_it).await;
+    })
+    .await;
+}
+
+async fn visit(story: &Story, ways: &[WayIn], place: &str, become_it: impl AsyncFn(&Page)) {
     let site = Site::with_page("figures", "/");
-    for (way, suffix) in WAYS_IN {
+    for &(way, suffix, awaited) in ways {
         let mut seen = Vec::new();
         for _ in 0..TIMES {
-            let page = watched(story).await;
+            let page = watched(story, awaited).await;
             become_it(&page).await;
             page.visit(&site.url(suffix)).await;
-            page.until("the run is on the stage", "seen.run").await;
+            page.until("the page is complete", "seen.complete").await;
             seen.push(page.look(FIGURES).await);
         }
         keep(&rows(way, &OF_ALL, &seen), place);
-        if suffix.is_empty() {
-            keep(&rows(way, &OF_THE_BARE_ADDRESS, &seen), place);
+        if awaited == LAB {
+            keep(&rows(way, &OF_LABS, &seen), place);
         }
     }
 }
@@ -108,7 +139,7 @@ async fn on_a_phone_in_a_hurry() {
         let plan = hurry::Plan::rehearsed(story, &site.url("")).await;
         let mut seen = Vec::new();
         for _ in 0..TIMES {
-            let page = watched(story).await;
+            let page = watched(story, &[]).await;
             page.be_a_phone().await;
             plan.carry_out(&page, &site.url("")).await;
             page.until("the rest has had time to arrive", "performance.now() > seen.run + 10_000").await;
@@ -119,9 +150,10 @@ async fn on_a_phone_in_a_hurry() {
     .await;
 }
 
-async fn watched(story: &Story) -> Page {
+async fn watched(story: &Story, awaited: &[&str]) -> Page {
     let page = story.fresh_alone().await;
-    page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": WATCH })).await;
+    let source = format!("window.awaited = {}; {WATCH}", json!(awaited));
+    page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source })).await;
     page
 }
 

@@ -1,9 +1,9 @@
 //! Events per second: for the world alone, for a run that records events, and with property checks.
 
 use netsplit_protocols::raft::{DeployedProperties, DeployedRaft};
-use netsplit_protocols::script::Scripted;
 use netsplit_protocols::services::Services;
 use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::open::open;
 use netsplit_sim::event::StepReport;
 use netsplit_sim::id::Step;
 use netsplit_sim::protocol::Protocol;
@@ -28,9 +28,11 @@ pub(super) fn run(name: &str, record: &RunRecord, clock: Clock) -> Vec<Row> {
     row(name, "run", || run_rate(&mut workloads::run::<()>(record), EVENTS, clock))
 }
 
-/// Like `run`, for a scripted protocol, which is slower.
+/// Like `checked`, for a scripted protocol, which is slower. Users never run one without its properties.
 pub(super) fn text(name: &str, record: &RunRecord, clock: Clock) -> Vec<Row> {
-    row(name, "run", || run_rate(&mut workloads::run_of::<Scripted, ()>(record), EVENTS / 10, clock))
+    row(name, "run with properties checked", || {
+        run_rate(&mut *open(record).expect("a workload opens"), EVENTS / 30, clock)
+    })
 }
 
 /// Like `run`, with properties checked after every event, as in the page.

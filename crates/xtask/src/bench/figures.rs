@@ -10,10 +10,10 @@ use crate::bundle::{self, Build};
 use crate::release_tools::ReleaseTools;
 use crate::setup::{self, Report};
 use crate::workspace::Workspace;
-use crate::{first_load, one_file};
+use crate::{first_load, one_file, size};
 
 const RESULT: &str = "target/figures.json";
-/// The page as a good host stores it, with a precompressed copy of each file.
+/// The page as a good host stores it, with precompressed copies of each file.
 const PAGE: &str = "target/figures/page";
 
 /// Measures a release, prints the table and writes the file. With `built`, uses the page already in dist/.
@@ -37,6 +37,7 @@ fn compressed(workspace: &Workspace) -> Result<PathBuf> {
         // Visitors do not download the single-file page.
         if name != one_file::NAME {
             write(&folder.join(format!("{name}.br")), &tools.brotli(&folder.join(&name))?)?;
+            write(&folder.join(format!("{name}.gz")), &size::gzip(&bytes)?)?;
         }
     }
     Ok(folder)

@@ -4,6 +4,7 @@
 //! summarises the results. Times are reported but never asserted, because they depend on the machine.
 
 pub(crate) mod figures;
+mod instructions;
 mod machine;
 mod module;
 mod ratios;
@@ -31,9 +32,11 @@ pub(crate) enum BenchGroup {
     Wasm,
     Page,
     Hour,
+    Instructions,
 }
 
-const ALL: [BenchGroup; 4] = [BenchGroup::Native, BenchGroup::Wasm, BenchGroup::Page, BenchGroup::Hour];
+const ALL: [BenchGroup; 5] =
+    [BenchGroup::Native, BenchGroup::Wasm, BenchGroup::Page, BenchGroup::Hour, BenchGroup::Instructions];
 /// The default groups, which take minutes, in the order in which they run.
 const USUAL: [BenchGroup; 3] = [BenchGroup::Native, BenchGroup::Wasm, BenchGroup::Page];
 
@@ -63,6 +66,7 @@ impl BenchGroup {
             BenchGroup::Wasm => "wasm",
             BenchGroup::Page => "page",
             BenchGroup::Hour => "hour",
+            BenchGroup::Instructions => "instructions",
         }
     }
 
@@ -74,6 +78,7 @@ impl BenchGroup {
                 page(workspace, rows, &["bench::", "--skip", "bench::kernel", "--skip", HOUR])
             }
             BenchGroup::Hour => page(workspace, rows, &[HOUR]),
+            BenchGroup::Instructions => instructions::measure(workspace, rows),
         }
     }
 }
@@ -164,7 +169,7 @@ mod tests {
     use super::{BenchGroup, select};
 
     #[test]
-    fn no_name_selects_every_part_but_the_hour_and_an_unknown_one_is_refused() {
+    fn no_name_selects_the_usual_parts_and_an_unknown_one_is_refused() {
         assert_eq!(select(&[]).unwrap(), [BenchGroup::Native, BenchGroup::Wasm, BenchGroup::Page]);
         assert_eq!(select(&["hour".to_owned()]).unwrap(), [BenchGroup::Hour]);
         assert_eq!(select(&["page".to_owned()]).unwrap(), [BenchGroup::Page]);

@@ -8,8 +8,8 @@ use super::row::Row;
 const OTHER_RAFT: f64 = 275_000.0;
 
 /// Row names for the two kinds of protocol.
-const TEXT: &str = "Lamport's clock as a text, 5 nodes: run";
-const RAFT: &str = "Raft, 5 nodes, steady: run";
+const TEXT: &str = "Lamport's clock as a text, 5 nodes: run with properties checked";
+const RAFT: &str = "Raft, 5 nodes, steady: run with properties checked";
 
 /// The ratio of a result to a baseline.
 #[derive(Clone, Debug, PartialEq)]
