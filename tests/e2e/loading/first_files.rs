@@ -19,6 +19,14 @@ const NOTE_SPLITS: &str = "{
 const CAP: &str = "#scenario=register/lab-cp";
 const VERDICTS: &str = "all('.outcome').map((it) => it.dataset.status)";
 
+/// A script that holds up the matching files until `release()`, for a second set beside that of [`slow_for`].
+fn hold(files: &str) -> String {
+    format!(
+        "{{ const fetchOn = fetch, way = new Promise((open) => {{ window.release = open; }});
+           window.fetch = (what, ...how) => {files}.test(what) ? way.then(() => fetchOn(what, ...how)) : fetchOn(what, ...how); }}"
+    )
+}
+
 #[tokio::test]
 async fn each_way_in_requests_its_splits_before_the_module_is_there_and_then_needs_no_other() {
     tell("first-files", async |story| {
@@ -121,16 +129,14 @@ async fn an_article_shows_a_lab_before_it_is_ready_for_calls() {
                        <netsplit-lab scenario=register/lab-cp><p>A poster</p></netsplit-lab>";
         let site = Host::new().with_folder(&dist()).with_page("/article.html", article).open("127.0.0.1");
         let page = slow_for(story, "/split_controls/").await;
-        let hold_module = "{ const fetchOn = fetch, way = new Promise((open) => { window.start = open; });
-            window.fetch = (what, ...how) => /_bg.wasm/.test(what) ? way.then(() => fetchOn(what, ...how)) : fetchOn(what, ...how); }";
-        page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": hold_module })).await;
+        page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": hold("/_bg.wasm/") })).await;
         page.resize(390, 1_100).await;
         page.visit(&format!("{site}article.html")).await;
         let frames = "all('netsplit-lab').map((lab) => lab.frame)";
         let visible = format!("{frames}.map((it) => it && getComputedStyle(it).visibility).join()");
         page.until("both have their picture", &format!("{frames}.every((it) => it?.contentDocument.querySelector('.is-shown'))")).await;
         page.until("only the one without a poster shows it", &format!("{visible} === 'visible,hidden'")).await;
-        page.script(&format!("{frames}.forEach((it) => it.contentWindow.start());")).await;
+        page.script(&format!("{frames}.forEach((it) => it.contentWindow.release());")).await;
         page.until("both show their verdicts", &format!("{visible} === 'visible,visible' && {frames}.every((it) => it.contentDocument.querySelector('.outcome'))")).await;
     })
     .await;
@@ -185,6 +191,31 @@ async fn a_lab_whose_verdicts_cannot_be_had_says_so_and_can_try_again() {
         page.click("button(/^Try again$/)").await;
         page.until("the lab is complete", "all('.outcome').length > 1 && all('.lab')[0]").await;
         page.until("all parts are there", COMPLETE).await;
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn impatient_taps_raise_one_wall_and_back_returns_to_it_from_a_lab_that_came_late() {
+    tell("first-files-impatient", async |story| {
+        let page = slow_for(story, "/split_raft/").await;
+        page.dev_tools(
+            "Page.addScriptToEvaluateOnNewDocument",
+            json!({ "source": hold("/split_verdicts/") }),
+        )
+        .await;
+        page.visit(&format!("{}{CAP}", address())).await;
+        page.until("the controls are there", "document.querySelector('#text-view-title')").await;
+        page.click("button(/^Raft$/)").await;
+        page.script("for (let tap = 0; tap < 3; tap += 1) all('.invitation')[0].click(); release();").await;
+        page.until("the address has the wall", "walls().length === 1 && location.hash.startsWith('#s=')")
+            .await;
+        assert_eq!(page.look("all('.flag').length").await, 1);
+        page.script("letThrough();").await;
+        page.until("the other lab is there", "/Raft/.test(document.title) && location.hash.includes('raft')")
+            .await;
+        page.script("history.back();").await;
+        page.until("the wall is back", "/CAP/.test(document.title) && all('.flag').length === 1").await;
     })
     .await;
 }

@@ -1,5 +1,7 @@
 //! The wall that waits at the edge of the stage, to be dragged onto the cluster or tapped.
 
+use std::cell::Cell;
+
 use netsplit_view::geometry::Point;
 use netsplit_view::stage::board::Board;
 use netsplit_view::stage::layout::Layout;
@@ -100,10 +102,20 @@ pub(super) fn invitation(props: &StageProps, controller: &StageController, shown
     }
 }
 
-/// Puts a wall where it has something to show.
+/// Whether a press on the wall is waiting for its part.
+#[derive(Default)]
+struct Pressed(Cell<bool>);
+
+/// Puts a wall where it has something to show. Presses while its part loads count as one.
 pub(super) fn place_wall(app: &AppHandle) {
-    let app = app.clone();
-    when_possible(move || LAB.get().map(|lab| (lab.place_wall)(&app)));
+    let (app, pressed) = (app.clone(), app.kept::<Pressed>());
+    if !pressed.0.replace(true) {
+        when_possible(move || {
+            (LAB.get()?.place_wall)(&app);
+            pressed.0.set(false);
+            Ok(())
+        });
+    }
 }
 
 #[cfg(test)]

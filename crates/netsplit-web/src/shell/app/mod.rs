@@ -286,8 +286,7 @@ impl App {
     /// Updates the URL, and stores the link to this moment where it survives a panic.
     fn write_links(&mut self) {
         let Ok(controls) = CONTROLS.get() else { return };
-        // The URL may already refer to the next run.
-        if self.handle.read(|model| model.ui().is_opening()) {
+        if self.handle.read(|model| model.ui().is_behind_address()) {
             return;
         }
         let Effects { link, address, .. } = std::mem::take(&mut self.unwritten);

@@ -5,7 +5,7 @@ use netsplit_parts::Missing;
 
 use super::{Effects, Model, Ui};
 use crate::parts::{CHECKERS, CONTROLS, DIALOGS, GOALS, LAB};
-use crate::state::msg::Msg;
+use crate::state::msg::{Msg, Origin};
 
 fn opens(msg: &Msg) -> bool {
     matches!(msg, Msg::Open(..) | Msg::OpenDocument { .. } | Msg::OpenImported { .. })
@@ -19,9 +19,9 @@ impl Ui {
         Effects::default()
     }
 
-    /// Returns whether another run will be shown once its parts are loaded.
-    pub fn is_opening(&self) -> bool {
-        self.waiting.iter().any(|(_, msg)| opens(msg))
+    /// Returns whether the URL may already refer to a run that is waiting for its parts.
+    pub(crate) fn is_behind_address(&self) -> bool {
+        self.waiting.iter().any(|(_, msg)| opens(msg) && !matches!(msg, Msg::Open(_, Origin::Inside)))
     }
 }
 
