@@ -76,5 +76,6 @@
     return { splits: splits.concat(lab ? table.ofLab : []), picture: lab?.picture };
   }
 
-  netsplit.opening = read();
+  // Whatever else is wrong with a link, the module must get to say so.
+  netsplit.opening = read().catch(() => ({ splits: [] }));
 })();
