@@ -157,7 +157,9 @@ async fn a_wall_that_is_dropped_before_the_verdicts_have_arrived_is_judged_when_
         )
         .await;
         page.pause().await;
-        page.until("the address has the wall", "location.hash.startsWith('#s=')").await;
+        // The address follows only once the page is idle.
+        let is_current = "new URLSearchParams(location.hash).get('step') === String(moment().step)";
+        page.until("the address has this moment", &format!("!isPlaying() && {is_current}")).await;
         assert_eq!(page.look(VERDICTS).await, json!([]));
 
         page.script("letThrough();").await;
