@@ -1,6 +1,8 @@
 //! The load times that `cargo xtask figures` reports: on a desktop, and on a phone with a slow connection.
 //! Each uses a fresh profile and a host that compresses; no result is asserted.
 
+use std::fs;
+use std::path::Path;
 use std::time::Duration;
 
 use netsplit_tests::bench::Row;
@@ -87,7 +89,7 @@ const LONGEST: Duration = Duration::from_secs(900);
 async fn on_a_desk() {
     let ways = [&LABS[..], &OTHERS].concat();
     tell_within(LONGEST, "figures-desk", async move |story| {
-        visit(story, &ways, "desktop", async |_| {}).await;
+        visit(story, &Site::with_page("figures", "/"), &ways, "desktop", async |_| {}).await;
     })
     .await;
 }
@@ -96,7 +98,7 @@ async fn on_a_desk() {
 async fn on_a_phone() {
     let ways = [&LABS[..], &OTHERS].concat();
     tell_within(LONGEST, "figures-phone", async move |story| {
-        visit(story, &ways, PHONE, Page::be_a_phone).await;
+        visit(story, &Site::with_page("figures", "/"), &ways, PHONE, Page::be_a_phone).await;
     })
     .await;
 }
@@ -104,18 +106,25 @@ async fn on_a_phone() {
 /// GitHub Pages has no brotli.
 #[tokio::test]
 async fn on_a_phone_with_gzip() {
-    let become_it = async |page: &Page| {
-        page.be_a_phone().await;
-        page.dev_tools("Network.setAcceptedEncodings", json!({ "encodings": ["gzip"] })).await;
-    };
-    tell_within(LONGEST, "figures-gzip", async move |story| {
-        visit(story, &LABS, "phone, gzip", become_it).await;
+    tell_within(LONGEST, "figures-gzip", async |story| {
+        let site = Site::with_page("figures-gzip", "/");
+        remove_brotli(&site.file(""));
+        visit(story, &site, &LABS, "phone, gzip", Page::be_a_phone).await;
     })
     .await;
 }
 
-async fn visit(story: &Story, ways: &[WayIn], place: &str, become_it: impl AsyncFn(&Page)) {
-    let site = Site::with_page("figures", "/");
+fn remove_brotli(folder: &Path) {
+    for path in fs::read_dir(folder).expect("the site can be listed").flatten().map(|entry| entry.path()) {
+        if path.is_dir() {
+            remove_brotli(&path);
+        } else if path.extension().is_some_and(|ending| ending == "br") {
+            fs::remove_file(path).expect("target/ can be written to");
+        }
+    }
+}
+
+async fn visit(story: &Story, site: &Site, ways: &[WayIn], place: &str, become_it: impl AsyncFn(&Page)) {
     for &(way, suffix, awaited) in ways {
         let mut seen = Vec::new();
         for _ in 0..TIMES {
