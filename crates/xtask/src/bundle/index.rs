@@ -85,8 +85,8 @@ fn start_script(name: &str) -> String {
 }
 
 /// Adds preload links so that a browser fetches the style sheet, the scripts and the module in parallel. They precede
-/// the first script, which blocks: Chromium does not look past it in a page with a security policy, so each script
-/// would cost a round trip.
+/// the first script, which blocks: without them, Chromium requests each script only once the one before has
+/// loaded, a round trip later.
 fn with_preloads(page: &str, name: &str) -> Result<String> {
     let style = page.find("<link rel=\"stylesheet\"").context("index.html has no style sheet")?;
     let style = html::attribute(&page[style..], "href")?;
