@@ -5,7 +5,7 @@ use std::fmt;
 use std::mem::size_of;
 use std::rc::Rc;
 
-use netsplit_sim::encode::{Encode, Encoder};
+use netsplit_sim::encode::{Digest, Encode, Encoder};
 use netsplit_sim::footprint::Footprint;
 use netsplit_words::say;
 use rhai::{Array, Dynamic, DynamicReadLock, ImmutableString, Map};
@@ -39,13 +39,19 @@ impl Data {
         Rc::ptr_eq(&self.0, &other.0)
     }
 
-    /// Whether two maps are equal under these keys.
-    pub(crate) fn agrees_on(&self, keys: &BTreeSet<String>, other: &Self) -> bool {
-        let Some((one, other)) = both::<Map>(&self.0, &other.0) else { return false };
-        keys.iter().all(|key| match (one.get(key.as_str()), other.get(key.as_str())) {
-            (Some(one), Some(other)) => equal(one, other),
-            (one, other) => one.is_none() && other.is_none(),
-        })
+    /// A digest of all that a script can tell about these fields of a map; `None` stands for the whole value.
+    pub(crate) fn digest_of(&self, fields: Option<&BTreeSet<String>>) -> Digest {
+        let mut out = Encoder::default();
+        self.0.is_map().encode(&mut out);
+        match (fields, self.0.read_lock::<Map>()) {
+            (Some(fields), Some(map)) => {
+                for name in fields {
+                    encode(map.get(name.as_str()).unwrap_or(&Dynamic::UNIT), true, &mut out);
+                }
+            }
+            _ => encode(&self.0, true, &mut out),
+        }
+        out.finish()
     }
 
     /// Borrows the underlying Rhai value.
@@ -174,11 +180,15 @@ fn flatten(value: &mut Dynamic) -> Result<usize, String> {
 /// Each type of value has a numeric tag, which is part of the digest.
 impl Encode for Data {
     fn encode(&self, out: &mut Encoder) {
-        encode(&self.0, out);
+        encode(&self.0, false, out);
     }
 }
 
-fn encode(value: &Dynamic, out: &mut Encoder) {
+/// The tags that a script can set on values are no part of a run's digest.
+fn encode(value: &Dynamic, with_tags: bool, out: &mut Encoder) {
+    if with_tags && value.tag() != 0 {
+        (7u8, i64::from(value.tag())).encode(out);
+    }
     if let Ok(number) = value.as_int() {
         1u8.encode(out);
         number.encode(out);
@@ -194,13 +204,13 @@ fn encode(value: &Dynamic, out: &mut Encoder) {
     } else if let Ok(items) = value.as_array_ref() {
         5u8.encode(out);
         (items.len() as u64).encode(out);
-        items.iter().for_each(|item| encode(item, out));
+        items.iter().for_each(|item| encode(item, with_tags, out));
     } else if let Ok(map) = value.as_map_ref() {
         6u8.encode(out);
         (map.len() as u64).encode(out);
         for (name, item) in map.iter() {
             encode_text(name, out);
-            encode(item, out);
+            encode(item, with_tags, out);
         }
     } else {
         0u8.encode(out);

@@ -1,7 +1,7 @@
 //! The functions and variables available to scripts in addition to Rhai's built-ins.
 
 use std::any::TypeId;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -34,6 +34,16 @@ pub(crate) struct Running {
     pub(crate) scene: Option<Rc<Scene>>,
     /// Set when the running property calls `fail` or `not_checked`.
     pub(crate) failure: Option<Finding>,
+    pub(crate) looked_at: Cell<LookedAt>,
+}
+
+/// The most that the running property has read, which says when its result can be used again.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum LookedAt {
+    #[default]
+    States,
+    Event,
+    TimeOrDisks,
 }
 
 type Shared = Rc<RefCell<Running>>;
@@ -351,6 +361,11 @@ impl Running {
         let (me, scene) = (self.turn.as_ref().map(|turn| number_of(turn.me)), self.scene.as_ref());
         let all_but =
             |one| (1..=INT::from(servers)).filter(|server| Some(*server) != one).collect::<Dynamic>();
+        self.looked_at.set(self.looked_at.get().max(match name {
+            "now" | "disks" | "crashed" => LookedAt::TimeOrDisks,
+            "event" => LookedAt::Event,
+            _ => LookedAt::States,
+        }));
         Some(match name {
             "now" => now.into(),
             "majority" => INT::from(servers / 2 + 1).into(),

@@ -27,7 +27,7 @@
 //! | the lines that an event executes | [`lines`] |
 //! | errors in a script, with their location | [`mistake`], `hints.rs` |
 //! | what each function can reach, change and read | `calls.rs`, `reads.rs`, `draws.rs` |
-//! | what is kept between calls, for speed | `interpreter.rs`, `node_list.rs`, `working_copy.rs` |
+//! | what is kept between calls, for speed | `interpreter.rs`, `node_list.rs`, `working_copy.rs`, `script/memo.rs` |
 //! | what a script asks the stage to show | `show.rs` |
 //! | warnings | `lint.rs` |
 //! | the work limit, and how all work is counted | `meter.rs`, `instrument.rs`, `library/`, `work.rs` |

@@ -53,6 +53,23 @@ impl Reads {
     }
 }
 
+/// The fields of its `this` that a function uses; `None` if it uses `this` as a whole. Closures and other functions get
+/// a `this` only through such a use.
+pub(crate) fn fields_of_this(function: &str, ast: &AST) -> Option<BTreeSet<String>> {
+    let (mut fields, mut is_whole) = (BTreeSet::new(), false);
+    syntax::visit(&functions_named(ast, function), &mut |site| {
+        if let Site::Read { chain, .. } | Site::Write { chain, .. } = site
+            && chain.variable() == Some("this")
+        {
+            match chain.links.first() {
+                Some(Link::Field(name, _)) => fields.extend([(*name).to_owned()]),
+                _ => is_whole = true,
+            }
+        }
+    });
+    (!is_whole).then_some(fields)
+}
+
 struct Analysis<'a> {
     ast: &'a AST,
     /// The function that is being visited.

@@ -1,5 +1,6 @@
 //! Compiles a script and runs its handlers.
 
+mod memo;
 mod observing;
 
 use std::cell::{OnceCell, RefCell};
@@ -15,6 +16,7 @@ use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::say;
 use rhai::{AST, Dynamic, Engine, FuncArgs, INT, Map, OptimizationLevel, Position, Scope};
 
+use self::memo::Memo;
 use self::observing::Observer;
 use crate::calls::CallGraph;
 use crate::contract::Contract;
@@ -61,7 +63,11 @@ pub struct Script {
     /// The `this` of each server, and that of the properties.
     states: RefCell<BTreeMap<NodeId, WorkingCopy>>,
     memory: RefCell<WorkingCopy>,
+    memo: RefCell<Memo>,
     observes: bool,
+    reads_disks: bool,
+    /// `None` if the observers may read any field of the event.
+    event_fields: Option<BTreeSet<String>>,
     show: Option<Show>,
     warnings: Vec<ScriptError>,
     running: Rc<RefCell<Running>>,
@@ -126,9 +132,13 @@ impl Script {
         let calls = CallGraph::of(&written);
         let observer = |function: &str| Observer::of(function, &written, &calls);
         let remember = usage.has_hook(&written, REMEMBER, 1).then(|| observer(REMEMBER));
-        Ok(Self {
+        let reads_disks = usage.uses("disks") || usage.uses("crashed");
+        let mut script = Self {
             text: text.to_owned(),
-            observes: remember.is_some() || ["disks", "crashed", "event"].iter().any(|name| usage.uses(name)),
+            observes: remember.is_some() || reads_disks || usage.uses("event"),
+            reads_disks,
+            event_fields: Some(BTreeSet::new()),
+            memo: RefCell::default(),
             remember,
             properties: names.properties.iter().map(|property| observer(&property.function)).collect(),
             nodes: RefCell::default(),
@@ -147,7 +157,11 @@ impl Script {
             contract,
             running,
             meter,
-        })
+        };
+        if script.usage.uses("event") {
+            script.event_fields = script.fields_read(&Vec::from_iter(0..script.properties.len()));
+        }
+        Ok(script)
     }
 
     /// Places where the script probably does not do what its author meant.

@@ -147,8 +147,8 @@ impl ScriptProperties {
         self.states = states().map(Option::<&_>::cloned).collect();
         self.evaluated_at = world.now();
         let mut event = self.event(world, id);
-        if let Some(calm) = self.deadline.and_then(|it| Data::new(it.calm(world.now()).into()).ok()) {
-            Rc::make_mut(&mut event).set("calm", calm);
+        if let Some(deadline) = self.deadline.filter(|_| script.reads_of_event("calm")) {
+            Rc::make_mut(&mut event).set("calm", deadline.calm(world.now()).into());
         }
         let scene = Rc::new(scene::of(world, event));
         let mut error = |error: ScriptError| {
@@ -184,11 +184,12 @@ impl ScriptProperties {
     fn event(&mut self, world: &World<Scripted>, id: NodeId) -> Rc<Data> {
         let latest = world.server(id).map(|server| Rc::clone(&server.event));
         let before = std::mem::replace(&mut self.events[usize::from(id.index())], latest.clone());
+        let without_handler = |kind| Rc::new(scene::event(&world.config().script, kind, id));
         match (before, latest) {
-            (Some(before), Some(latest)) if Rc::ptr_eq(&before, &latest) => Rc::new(scene::event("none", id)),
+            (Some(before), Some(latest)) if Rc::ptr_eq(&before, &latest) => without_handler("none"),
             (_, Some(latest)) => latest,
-            (Some(_), None) => Rc::new(scene::event("crash", id)),
-            (None, None) => Rc::new(scene::event("none", id)),
+            (Some(_), None) => without_handler("crash"),
+            (None, None) => without_handler("none"),
         }
     }
 

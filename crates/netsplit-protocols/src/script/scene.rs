@@ -18,16 +18,39 @@ pub(super) fn of(world: &World<Scripted>, event: Rc<Data>) -> Scene {
     let mut scene = Scene::default();
     scene.states = servers().map(|id| Some(Rc::clone(&world.server(id)?.state))).collect();
     scene.now = (world.now().0 / 1_000_000) as i64;
-    if world.config().script.observes() {
-        (scene.disks, scene.event) = (servers().map(disk).collect(), event);
+    scene.event = event;
+    if world.config().script.reads_disks() {
+        scene.disks = servers().map(disk).collect();
     }
     scene
 }
 
 /// An event of this kind in which nothing was sent.
-pub(super) fn event(kind: &str, server: NodeId) -> Data {
-    let nothing = || Data::from_iter([]);
-    map([("kind", text(kind)), ("server", number(server)), ("sent", nothing()), ("replies", nothing())])
+pub(super) fn event(script: &Script, kind: &str, server: NodeId) -> Data {
+    Event::new(script, kind, server, &[]).fields
+}
+
+/// An event is made for every handler call, so it gets only the fields that are read.
+struct Event<'a> {
+    script: &'a Script,
+    fields: Data,
+}
+
+impl<'a> Event<'a> {
+    fn new(script: &'a Script, kind: &str, server: NodeId, effects: &[Effect]) -> Self {
+        Self { script, fields: Data::map() }
+            .with("kind", &|| text(kind))
+            .with("server", &|| number(server))
+            .with("sent", &|| effects.iter().filter_map(|effect| sent(script, effect)).collect())
+            .with("replies", &|| effects.iter().filter_map(reply).collect())
+    }
+
+    fn with(mut self, name: &str, value: &dyn Fn() -> Data) -> Self {
+        if self.script.reads_of_event(name) {
+            self.fields.set(name, value());
+        }
+        self
+    }
 }
 
 /// The handler that a server runs.
@@ -59,26 +82,24 @@ impl Trigger<'_> {
 
 /// The event in which a server ran a handler with these effects.
 pub(super) fn handled(script: &Script, server: NodeId, trigger: &Trigger<'_>, effects: &[Effect]) -> Data {
-    let message = |name: u8| text(&script.names().messages[usize::from(name)]);
-    let (kind, details) = match trigger {
-        Trigger::Start => ("start", Vec::new()),
-        Trigger::Message { from, name, body } => {
-            ("message", vec![("name", message(*name)), ("from", number(*from)), ("body", Data::clone(body))])
-        }
-        Trigger::Timer(name) => ("timer", vec![("name", text(&script.names().timers[usize::from(*name)]))]),
-        Trigger::Request(request) => ("request", vec![("body", Data::from(*request))]),
+    let (event, names) = (|kind| Event::new(script, kind, server, effects), script.names());
+    let event = match *trigger {
+        Trigger::Start => event("start"),
+        Trigger::Message { from, name, body } => event("message")
+            .with("name", &|| text(&names.messages[usize::from(name)]))
+            .with("from", &|| number(from))
+            .with("body", &|| body.clone()),
+        Trigger::Timer(name) => event("timer").with("name", &|| text(&names.timers[usize::from(name)])),
+        Trigger::Request(request) => event("request").with("body", &|| Data::from(request)),
     };
-    let sent = effects.iter().filter_map(|effect| match effect {
-        Effect::Send { to, message: name, body } => {
-            Some(map([("to", number(*to)), ("name", message(*name)), ("body", Data::clone(body))]))
-        }
-        _ => None,
-    });
-    let mut event = event(kind, server);
-    details.into_iter().for_each(|(name, value)| event.set(name, value));
-    event.set("sent", sent.collect());
-    event.set("replies", effects.iter().filter_map(reply).collect());
-    event
+    event.fields
+}
+
+/// A message for a server.
+fn sent(script: &Script, effect: &Effect) -> Option<Data> {
+    let Effect::Send { to, message, body } = effect else { return None };
+    let name = text(&script.names().messages[usize::from(*message)]);
+    Some(map([("to", number(*to)), ("name", name), ("body", Data::clone(body))]))
 }
 
 /// A successful response to a client.

@@ -4,68 +4,62 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use netsplit_sim::encode::{Digest, Encode, Encoder};
 use netsplit_words::say;
 use rhai::{AST, Dynamic};
 
+use super::memo::{Outcome, Watched};
 use super::{REMEMBER, Script};
 use crate::calls::CallGraph;
 use crate::data::Data;
+use crate::functions::LookedAt;
 use crate::mistake::ScriptError;
 use crate::property::{Expected, Finding, Scene};
-use crate::reads::Reads;
+use crate::reads::{Reads, fields_of_this};
 use crate::text::start_of;
 
-/// What an observing function needs a copy of. Copying all states for each call would take most of a run's time.
+/// What an observing function reads, and what it needs a copy of. Running it after every event, or copying all states
+/// for it, would take most of a run's time.
 pub(super) struct Observer {
+    /// Tells its calls from those of the other functions in the memo.
+    name: Digest,
     changes_nodes: bool,
     changes_memory: bool,
     /// `None` if it may read any field.
     reads: Option<Reads>,
-    /// Whether it sees nothing but the states and the memory.
-    is_repeatable: bool,
-    last: RefCell<Option<Call>>,
-}
-
-/// A call that left the memory unchanged.
-struct Call {
-    scene: Rc<Scene>,
-    memory: Data,
-    finding: Finding,
+    /// The same for the memory.
+    memory_fields: Option<BTreeSet<String>>,
+    /// The memory, and then each server.
+    watched: RefCell<Vec<Watched>>,
 }
 
 impl Observer {
     pub(super) fn of(function: &str, ast: &AST, calls: &CallGraph) -> Self {
         let definition = ast.iter_functions().find(|it| it.name == function && it.params.len() == 1);
         Self {
+            name: Digest::of_bytes(function.as_bytes()),
             changes_nodes: !definition.is_some_and(|it| calls.leaves_unchanged(function, it.params[0])),
             changes_memory: !calls.leaves_unchanged(function, "this"),
             reads: Reads::of(function, ast, calls),
-            is_repeatable: calls
-                .reached([function])
-                .is_disjoint(&["now", "event", "disks", "crashed"].into()),
-            last: RefCell::default(),
+            // The result of `remember` is the whole memory.
+            memory_fields: fields_of_this(function, ast).filter(|_| function != REMEMBER),
+            watched: RefCell::default(),
         }
     }
 
-    /// The result of the last call, if nothing that the function reads has changed since.
-    fn known(&self, scene: &Rc<Scene>, memory: &Data) -> Option<Finding> {
-        let (fields, mut last) = (&self.reads.as_ref()?.fields, self.last.borrow_mut());
-        let last =
-            last.as_mut().filter(|it| it.memory.is(memory) && it.scene.states.len() == scene.states.len())?;
-        let is_same = last.scene.states.iter().zip(&scene.states).all(|pair| match pair {
-            (Some(before), Some(now)) => before.is(now) || before.agrees_on(fields, now),
-            (before, now) => before.is_none() && now.is_none(),
-        });
-        is_same.then(|| {
-            last.scene = Rc::clone(scene);
-            last.finding
-        })
+    fn fields(&self) -> Option<&BTreeSet<String>> {
+        self.reads.as_ref().map(|reads| &reads.fields)
     }
 
-    fn record(&self, scene: &Rc<Scene>, memory: &Data, finding: Finding) {
-        if self.is_repeatable {
-            self.last.replace(Some(Call { scene: Rc::clone(scene), memory: memory.clone(), finding }));
+    /// The digest of what it can see of the states and the memory.
+    fn key(&self, scene: &Scene, memory: &Data) -> Digest {
+        let (mut watched, mut out) = (self.watched.borrow_mut(), Encoder::default());
+        watched.resize_with(1 + scene.states.len(), Watched::default);
+        (self.name.0, watched[0].digest(memory, self.memory_fields.as_ref()).0).encode(&mut out);
+        for (state, watched) in scene.states.iter().zip(&mut watched[1..]) {
+            state.as_ref().map(|state| watched.digest(state, self.fields()).0).encode(&mut out);
         }
+        out.finish()
     }
 }
 
@@ -80,18 +74,18 @@ impl Script {
 
     /// Updates the memory of the properties after an event.
     pub fn remember(&self, scene: &Rc<Scene>, memory: &mut Rc<Data>) -> Result<(), ScriptError> {
-        let Some(observer) = self.remember.as_ref().filter(|it| it.known(scene, memory).is_none()) else {
-            return Ok(());
-        };
-        let mut this = self.memory.borrow_mut();
-        let (returned, _) = self.observe(REMEMBER, scene, self.nodes_for(observer, scene), this.of(memory));
-        let kept = this.commit().map_err(|what| ScriptError::at(start_of(&self.text, REMEMBER), what));
-        self.meter.release();
-        let kept = returned.and(kept)?;
-        if kept.is(memory) {
-            observer.record(scene, memory, Finding::Holds);
-        } else {
-            *memory = Rc::new(kept);
+        let Some(observer) = &self.remember else { return Ok(()) };
+        let outcome = self.memoized(observer, scene, memory, &|| {
+            let mut this = self.memory.borrow_mut();
+            let (returned, _) =
+                self.observe(REMEMBER, scene, self.nodes_for(observer, scene), this.of(memory));
+            let kept = this.commit().map_err(|what| ScriptError::at(start_of(&self.text, REMEMBER), what));
+            self.meter.release();
+            let kept = returned.and(kept)?;
+            Ok(if kept.is(memory) { Outcome::Found(Finding::Holds) } else { Outcome::Remembered(kept) })
+        })?;
+        if let Outcome::Remembered(changed) = outcome {
+            *memory = Rc::new(changed);
         }
         Ok(())
     }
@@ -104,16 +98,42 @@ impl Script {
         memory: &mut Rc<Data>,
     ) -> Result<Finding, ScriptError> {
         let observer = &self.properties[property];
-        if let Some(finding) = observer.known(scene, memory) {
-            return Ok(finding);
+        let outcome = self.memoized(observer, scene, memory, &|| {
+            let nodes = self.nodes_for(observer, scene);
+            let finding = if observer.changes_memory {
+                self.evaluate(property, scene, nodes, &mut memory.value().clone())
+            } else {
+                self.evaluate(property, scene, nodes, self.memory.borrow_mut().of(memory))
+            };
+            finding.map(Outcome::Found)
+        })?;
+        Ok(if let Outcome::Found(finding) = outcome { finding } else { Finding::Holds })
+    }
+
+    /// Makes a call, unless an earlier one has seen the same. The event counts only for calls that have looked at it.
+    fn memoized(
+        &self,
+        observer: &Observer,
+        scene: &Scene,
+        memory: &Data,
+        call: &dyn Fn() -> Result<Outcome, ScriptError>,
+    ) -> Result<Outcome, ScriptError> {
+        let key = observer.key(scene, memory);
+        if let Some(outcome) = self.memo.borrow().get(key) {
+            return Ok(outcome);
         }
-        let nodes = self.nodes_for(observer, scene);
-        let finding = if observer.changes_memory {
-            self.evaluate(property, scene, nodes, &mut memory.value().clone())
-        } else {
-            self.evaluate(property, scene, nodes, self.memory.borrow_mut().of(memory))
-        };
-        finding.inspect(|finding| observer.record(scene, memory, *finding))
+        let key_with_event = (key.0, scene.event.digest_of(observer.fields()).0).digest();
+        if let Some(outcome) = self.memo.borrow().get(key_with_event) {
+            return Ok(outcome);
+        }
+        self.running.borrow().looked_at.set(LookedAt::States);
+        let outcome = call()?;
+        match self.running.borrow().looked_at.get() {
+            LookedAt::States => self.memo.borrow_mut().insert(key, &outcome),
+            LookedAt::Event => self.memo.borrow_mut().insert(key_with_event, &outcome),
+            LookedAt::TimeOrDisks => {}
+        }
+        Ok(outcome)
     }
 
     /// The fields of the states, the disks and the event that these properties and `remember` read; `None` if
@@ -122,6 +142,18 @@ impl Script {
     pub fn fields_read(&self, properties: &[usize]) -> Option<BTreeSet<String>> {
         let mut observers = properties.iter().map(|index| &self.properties[*index]).chain(&self.remember);
         observers.try_fold(BTreeSet::new(), |all, observer| Some(&all | &observer.reads.as_ref()?.fields))
+    }
+
+    /// Whether any property, or `remember`, may read this field of the event.
+    #[doc(hidden)]
+    pub fn reads_of_event(&self, field: &str) -> bool {
+        self.event_fields.as_ref().is_none_or(|fields| fields.contains(field))
+    }
+
+    /// Whether any of them reads the disks.
+    #[doc(hidden)]
+    pub fn reads_disks(&self) -> bool {
+        self.reads_disks
     }
 
     fn nodes_for(&self, observer: &Observer, scene: &Scene) -> Dynamic {

@@ -103,7 +103,7 @@ impl Observer {
         let index = usize::from(step.server.index());
         if step.follows_crash {
             state.views[index].state = None;
-            self.evaluate(&mut state, scene::event("crash", step.server).into())?;
+            self.evaluate(&mut state, scene::event(&self.script, "crash", step.server).into())?;
         }
         state.views[index].state.clone_from(&step.view.state);
         self.evaluate(&mut state, Rc::clone(&step.event))?;
@@ -116,7 +116,7 @@ impl Observer {
             return Some(());
         }
         state.views[usize::from(step.server.index())].disk.clone_from(&step.view.disk);
-        self.evaluate(state, scene::event("none", step.server).into())
+        self.evaluate(state, scene::event(&self.script, "none", step.server).into())
     }
 
     fn evaluate(&self, state: &mut State, event: Rc<Data>) -> Option<()> {
