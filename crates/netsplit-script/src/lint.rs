@@ -12,10 +12,10 @@ use crate::syntax::{self, Chain, Link, Site};
 use crate::text::{line_of, start_of};
 
 /// The fields of requests, events and built-in values, and the keys that clients use.
-const GIVEN: [&str; 30] = [
+const GIVEN: [&str; 31] = [
     "id", "op", "key", "value", "expected", "client", "number", "kind", "server", "name", "from", "to",
-    "body", "sent", "replies", "len", "is_empty", "is_odd", "is_even", "is_zero", "tag", "bytes", "chars",
-    "bits", "start", "end", "message", "x", "y", "z",
+    "body", "sent", "replies", "calm", "len", "is_empty", "is_odd", "is_even", "is_zero", "tag", "bytes",
+    "chars", "bits", "start", "end", "message", "x", "y", "z",
 ];
 const OPERATIONS: [&str; 5] = ["read", "write", "cas", "add", "remove"];
 

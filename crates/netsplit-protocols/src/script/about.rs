@@ -5,6 +5,7 @@ use netsplit_script::property::Expected;
 use netsplit_sim::describe::{
     Mark, MessageKind, Param, ParamKind, Property, Role, Rule, Shape, TimerKind, Tone, Weight,
 };
+use netsplit_sim::history::Function;
 use netsplit_words::word;
 
 use super::{Config, Scripted, known, text_of};
@@ -131,7 +132,11 @@ pub(super) fn describe(names: &Names) -> &'static Description {
         let text = if is_plain { &property.meaning } else { &[&*property.title, "."].concat() };
         rule("broken", place, text, Some(Mark::Violation))
     });
-    let rules = rules::ALL.iter().map(|rule| Rule { ..*rule });
+    let is_counter = names.functions.contains(&Function::Add);
+    let rules = (0..).zip(rules::ALL).map(|(index, rule)| Rule {
+        sentence: of_counter(index).filter(|_| is_counter).unwrap_or(rule.sentence),
+        ..*rule
+    });
     let properties = names.properties.iter().map(|property| Property {
         name: kept(&property.function.replace('_', "-")),
         title: kept(&property.title),
@@ -152,6 +157,16 @@ pub(super) fn describe(names: &Names) -> &'static Description {
     };
     let fields = list(names.fields.iter().map(|name| kept(name)));
     Box::leak(Box::new(Description { about, fields }))
+}
+
+/// The clients' sentences that do not suit a counter.
+fn of_counter(rule: u16) -> Option<&'static str> {
+    Some(match rule {
+        rules::CLIENT_WRITE => word!("{1 node} asks {2 node} to add {4 plain} to {3 key}."),
+        rules::CLIENT_WRITE_DONE => word!("{node} learns from {node} that its addition to {key} is done."),
+        rules::CLIENT_READ_DONE => word!("{node} receives {node}'s answer: {key} is {plain}."),
+        _ => return None,
+    })
 }
 
 /// What that description means. A script's own roles and properties follow the one that every script has.

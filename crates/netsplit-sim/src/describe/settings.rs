@@ -55,7 +55,11 @@ impl Visitor<'_> for OfAnyKind {
         if name.chars().count() <= limits::CODE {
             Ok(ParamValue::Name(name.to_owned()))
         } else {
-            Err(E::invalid_value(Unexpected::Str(name), &self))
+            let allowed = format!(
+                "at most {} characters long; shorten it",
+                netsplit_words::grouped(limits::CODE as u64)
+            );
+            Err(E::invalid_value(Unexpected::Str(name), &allowed.as_str()))
         }
     }
 }
