@@ -228,7 +228,7 @@ impl Describe for Gossip {
     }
 
     fn facts(_config: &Config, _about: &About) -> Facts {
-        Facts::default().with_requests([kind::CLIENT_REQUEST])
+        Facts::default().with_replicas().with_requests([kind::CLIENT_REQUEST])
     }
 
     fn papers() -> &'static [Paper] {

@@ -165,6 +165,14 @@ fn target(record: &RunRecord, action: Action, name: &str) -> Result<Target> {
             anyhow!("there is no part or region {name}; there are {}", all.join(", "))
         });
     }
+    if matches!(target, Target::Leader | Target::LeaderRegion) {
+        let run = open(record)?;
+        ensure!(
+            run.facts().has_cluster_leader(),
+            "{} has no leader; name a server or a region",
+            run.about().title
+        );
+    }
     if matches!(target, Target::Region(_) | Target::LeaderRegion) {
         ensure!(
             names.len() > usize::from(action == Action::Cut),

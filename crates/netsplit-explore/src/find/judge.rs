@@ -11,7 +11,7 @@ use netsplit_scenarios::exercise::deadline;
 use netsplit_scenarios::expect::{Tally, missing_now};
 use netsplit_scenarios::faults::whole_faults::is_fault;
 use netsplit_scenarios::registry::blind_spots::check_status;
-use netsplit_scenarios::registry::judge::{history, model, sessions};
+use netsplit_scenarios::registry::judge::{history, model, sessions, with_vanished_keys};
 use netsplit_sim::describe::Violation;
 use netsplit_sim::event::EventKind;
 use netsplit_sim::history::{Moment, OpRow, Outcome};
@@ -173,7 +173,7 @@ impl Judge {
 
     /// A protocol that does not report its replicas has lost a write if reads still miss it after recovery.
     fn lost_write(&self, run: &dyn Run, scenario: &Scenario, calm: SimTime) -> Option<Met> {
-        let is_lost = if run.replicas().is_empty() {
+        let is_lost = if with_vanished_keys(run, run.replicas()).is_empty() {
             stale_reads(run, &history(run, run.step())?).any(|row| row.invoked.time >= calm + RECOVERY)
         } else {
             self.is_met(run, scenario, &Expectation::Lost { at_least: 1 })

@@ -100,6 +100,8 @@ pub(super) static AS_CASSANDRA: About = About {
 pub(super) fn facts() -> Facts {
     Facts::default()
         .with_leaders([role::COORDINATOR])
+        .leaderless()
+        .with_replicas()
         .with_candidates([role::STAND_IN])
         .with_requests([kind::REQUEST])
         .with_refusals(refusals())

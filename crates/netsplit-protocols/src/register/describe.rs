@@ -32,6 +32,7 @@ impl Describe for Register {
     /// A coordinator gathers a majority, as a candidate does.
     fn facts(_config: &Config, _about: &About) -> Facts {
         Facts::default()
+            .with_replicas()
             .with_leaders([role::PRIMARY])
             .with_candidates([role::COORDINATOR])
             .with_requests([kind::FORWARD, kind::CLIENT_REQUEST])

@@ -156,7 +156,7 @@ fn missing_replicas(run: &dyn Run, equal: bool) -> Option<String> {
 
 /// Checks the number of acknowledged writes that were lost. Nothing is final until the replicas agree.
 fn missing_losses(run: &dyn Run, at_least: u32) -> Option<String> {
-    let replicas = run.replicas();
+    let replicas = judge::with_vanished_keys(run, run.replicas());
     if replicas.is_empty() {
         return Some("no replica that shows a value".to_owned());
     }

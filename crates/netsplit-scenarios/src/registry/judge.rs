@@ -11,7 +11,8 @@ use netsplit_checkers::verdict::Consistency;
 use netsplit_sim::describe::Replicas;
 use netsplit_sim::history::{self, Function, Moment, OpRow};
 use netsplit_sim::id::{NodeId, ProcessId, Step};
-use netsplit_sim::run::Run;
+use netsplit_sim::intervention::Intervention;
+use netsplit_sim::run::{Run, Status};
 
 use crate::document::Scenario;
 use crate::registry;
@@ -113,6 +114,31 @@ pub fn differing(replicas: &Replicas) -> Vec<u32> {
         values.next().is_some_and(|first| values.any(|other| other != first))
     };
     replicas.iter().filter(|(_, held)| differs(held)).map(|(key, _)| *key).collect()
+}
+
+/// The replicas, with an empty entry for each key that a crash has taken from all of them. While a server is down, its
+/// disk may still have the key. Without a crash, a write that no replica has is on its way, as in a hint.
+#[doc(hidden)]
+pub fn with_vanished_keys(run: &dyn Run, mut replicas: Replicas) -> Replicas {
+    let servers = || run.topology().servers();
+    let last_crash =
+        run.script()[..run.applied()].iter().rfind(|it| matches!(it.what, Intervention::Crash(..)));
+    if let Some(crash) = last_crash
+        && servers().all(|id| run.status(id) != Status::Crashed)
+        && run.facts().shows_replicas()
+    {
+        for row in run.history().iter().take_while(|row| row.invoked.time <= crash.at) {
+            if matches!(row.operation.function, Function::Write | Function::Cas)
+                && matches!(row.returned_by(run.step()), Some((_, history::Outcome::Ok(_))))
+            {
+                let held = replicas.entry(row.operation.key).or_default();
+                if held.is_empty() {
+                    held.extend(servers().map(|id| (id, Vec::new())));
+                }
+            }
+        }
+    }
+    replicas
 }
 
 /// The values that the replicas hold. A replica without one has what a delete leaves.

@@ -21,6 +21,8 @@ pub struct Facts {
     liveness: Vec<u16>,
     client_params: &'static [&'static str],
     has_deletes: bool,
+    shows_replicas: bool,
+    is_leaderless: bool,
     log: Option<LogKind>,
 }
 
@@ -83,6 +85,20 @@ impl Facts {
         Self { has_deletes, ..self }
     }
 
+    /// Says that [`Describe::replicas`](super::Describe::replicas) lists every key that a running server holds.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_replicas(self) -> Self {
+        Self { shows_replicas: true, ..self }
+    }
+
+    /// Says that the leading roles only coordinate single requests.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn leaderless(self) -> Self {
+        Self { is_leaderless: true, ..self }
+    }
+
     /// Says that each server's view has a replicated log. The stage then shows them as one table.
     #[must_use]
     pub fn with_log(self, kind: LogKind) -> Self {
@@ -97,6 +113,18 @@ impl Facts {
     /// Whether any role leads.
     pub fn has_leaders(&self) -> bool {
         !self.leaders.is_empty()
+    }
+
+    /// Whether there is a server that people would call “the leader”.
+    #[doc(hidden)]
+    pub fn has_cluster_leader(&self) -> bool {
+        self.has_leaders() && !self.is_leaderless
+    }
+
+    /// Whether a key that the replicas do not list is on no running server.
+    #[doc(hidden)]
+    pub fn shows_replicas(&self) -> bool {
+        self.shows_replicas
     }
 
     /// Whether any role asks for votes.

@@ -22,7 +22,7 @@ impl Losses {
     /// Finds the losses in a run. Returns `None` if replicas disagree, the protocol does not expose their
     /// contents, or the history is too long to keep.
     pub fn of(run: &dyn Run, account: &Account) -> Option<Self> {
-        let replicas = run.replicas();
+        let replicas = judge::with_vanished_keys(run, run.replicas());
         let agree = !replicas.is_empty() && judge::differing(&replicas).is_empty();
         let Coverage { rows, is_partial, .. } = Coverage::of(run);
         if !agree || is_partial {

@@ -16,7 +16,7 @@ use crate::format;
 
 pub(super) fn answer(run: &dyn Run, record: &RunRecord, check: Option<HistoryCheck<'_>>) -> Answer {
     let history = history(run, record, check);
-    let held = run.replicas();
+    let held = judge::with_vanished_keys(run, run.replicas());
     let lost = lost_writes::finding(run, &held);
     let properties = properties::findings(run, &record.scenario);
     let hides_lag = || check.is_some_and(|check| is_promised(run, record, check.what));

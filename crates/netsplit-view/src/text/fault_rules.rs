@@ -49,7 +49,7 @@ pub fn target_name(target: &Target) -> String {
 pub fn targets(record: &RunRecord, facts: &Facts) -> Vec<Target> {
     let regions = record.regions().map_or(&[][..], |regions| &regions.0[..]);
     let mut targets = Vec::new();
-    if facts.has_leaders() {
+    if facts.has_cluster_leader() {
         targets.push(Target::Leader);
         targets.extend((!regions.is_empty()).then_some(Target::LeaderRegion));
     }

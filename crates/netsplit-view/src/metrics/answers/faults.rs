@@ -54,6 +54,9 @@ fn victims(target: &Target, what: &Intervention, run: &dyn Run, regions: &Region
         _ => (None, None),
     };
     let (own, general) = match target {
+        Target::Leader if !run.facts().has_cluster_leader() => {
+            (server.map(|id| id.to_string()), say!("a coordinator").to_owned())
+        }
         Target::Leader => (server.map(|id| say!("the leader {id}", id)), say!("the leader").to_owned()),
         Target::LeaderRegion => (
             region.and_then(|position| regions.0.get(position)).map(|region| region.name.clone()),
