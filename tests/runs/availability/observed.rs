@@ -79,6 +79,8 @@ pub fn facts(run: &dyn Run) -> Facts {
     let entries = &run.script()[..run.applied()];
     let orders = entries.iter().filter(|entry| entry.what.is_order()).map(|entry| entry.at.0);
     let ends: Option<Vec<u64>> = faults.iter().map(|fault| fault.end.map(|end| end.at.0)).collect();
+    let given = run.orders();
+    let ends_of_orders = given.iter().filter(|it| !it.state.is_open()).map(|it| it.since.time.0);
     let service_times = entries.iter().filter_map(|entry| match entry.what.condition()? {
         Condition::Capacity(it) if entry.at.0 == 0 => {
             (0..=u8::MAX).map(|kind| it.time_of(kind).median().0).max()
@@ -88,7 +90,7 @@ pub fn facts(run: &dyn Run) -> Facts {
     Facts {
         now: run.now().0,
         first_fault_or_order: faults.iter().map(|fault| fault.start.at.0).chain(orders).min(),
-        all_faults_ended_at: ends.into_iter().flatten().max(),
+        all_faults_ended_at: ends.and_then(|ends| ends.into_iter().chain(ends_of_orders).max()),
         warm_up: run.extension().warm_up.map(|end| end.0),
         service_time: service_times.max().unwrap_or_default(),
     }

@@ -29,7 +29,7 @@ pub struct Request {
 pub struct Facts {
     pub now: u64,
     pub first_fault_or_order: Option<u64>,
-    /// `None` if there was no fault, or one lasts.
+    /// With the orders. `None` if there was neither, or a fault lasts.
     pub all_faults_ended_at: Option<u64>,
     pub warm_up: Option<u64>,
     /// The servers' longest median, or 0.
@@ -66,7 +66,24 @@ pub fn judge(requests: &[Request], facts: &Facts) -> BTreeMap<StreamId, (Verdict
             requests.iter().any(|r| r.stream.0 == id.0 && matches!(r.end, Some((_, true))));
         (id, judge_stream(&events(requests, id), client_was_served, facts))
     };
-    streams.into_iter().map(judge_one).collect()
+    let mut all: BTreeMap<StreamId, (Verdict, Vec<Outage>)> =
+        streams.iter().copied().map(judge_one).collect();
+    for id in streams {
+        let Some((_, of_other_kind)) = all.get(&(id.0, !id.1, id.2)) else { continue };
+        if all[&id].0 == Verdict::Unavailable && is_outlived(&events(requests, id), of_other_kind, facts) {
+            all.entry(id).and_modify(|(verdict, _)| *verdict = Verdict::WasUnavailable);
+        }
+    }
+    all
+}
+
+/// Whether nothing waits in the open outage, and the other kind has come out of an outage that overlaps it.
+fn is_outlived(events: &[Event], of_other_kind: &[Outage], facts: &Facts) -> bool {
+    let open = waits(events, facts.now).1.expect("the stream is unavailable");
+    let ends_later = |other: &Outage| open.failures.iter().all(|f| f.arrived < other.from + other.length);
+    open.paused_since.is_some()
+        && of_other_kind.iter().all(|other| !other.is_open)
+        && of_other_kind.iter().any(|other| other.from <= open.to && ends_later(other))
 }
 
 fn judge_stream(events: &[Event], client_was_served: bool, facts: &Facts) -> (Verdict, Vec<Outage>) {

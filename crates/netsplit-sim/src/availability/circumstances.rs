@@ -16,7 +16,7 @@ pub struct Circumstances {
     pub now: SimTime,
     /// The time of the first fault or order.
     pub disturbed: Option<SimTime>,
-    /// When the last fault ended, if all have.
+    /// When the last fault or order ended, if all faults have.
     pub healed: Option<SimTime>,
     /// The end of a warm-up that the document sets.
     pub warm_up: Option<SimTime>,
@@ -34,7 +34,10 @@ impl Circumstances {
         faults.retain(|fault| fault.kind.is_measured() && !is_set_up(fault));
         let first_order = run.script()[..entries].iter().find(|it| it.what.is_order());
         let starts = [faults.first().map(|fault| fault.start.at), first_order.map(|order| order.at)];
-        let last_end = faults.iter().map(|fault| fault.end.map_or(SimTime::MAX, |end| end.at)).max();
+        let ends = faults.iter().map(|fault| fault.end.map_or(SimTime::MAX, |end| end.at));
+        let orders = run.orders();
+        let ended_orders = orders.iter().filter(|it| !it.state.is_open()).map(|it| it.since.time);
+        let last_end = ends.chain(ended_orders).max();
         Self {
             now,
             disturbed: starts.into_iter().flatten().min(),

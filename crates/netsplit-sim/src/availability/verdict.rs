@@ -24,7 +24,7 @@ pub enum Verdict {
     SomeFailed,
     /// The length of its longest outage.
     Recovered(SimDuration),
-    /// It failed during faults that have ended, and has sent nothing since.
+    /// It failed during trouble that has ended, and has sent nothing since.
     NotTriedAgain,
     /// This share of its last second failed, at most half.
     SomeFail(u32),
@@ -84,6 +84,15 @@ impl StreamReport {
     /// The time after which only the longest outage is listed, if there have been too many.
     pub fn listed_until(&self) -> Option<SimTime> {
         (self.ended.len() > MOST_OUTAGES).then(|| self.ended[MOST_OUTAGES - 1].to)
+    }
+
+    /// Whether it shared the outage of its client's other kind of request, and has been served since their last failure
+    /// arrived. After a failover, a read that failed during it says nothing about the present.
+    fn has_recovered_from(&self, other: &Self, stream: &Stream) -> bool {
+        let is_sibling = (self.group.client, self.group.route) == (other.group.client, other.group.route);
+        let failure = other.open.zip(stream.latest_failed()).filter(|_| is_sibling && self.open.is_none());
+        failure
+            .is_some_and(|(open, arrived)| self.outages().any(|own| own.from <= open.to && own.to > arrived))
     }
 
     fn judge(&self, stream: &Stream, &Circumstances { now, healed, .. }: &Circumstances) -> Verdict {
@@ -166,6 +175,13 @@ impl Tracker {
             StreamReport { verdict: report.judge(stream, circumstances), ..report }
         };
         let mut streams = Vec::from_iter(self.streams.iter().map(report));
+        for (position, (_, stream)) in self.streams.iter().enumerate() {
+            if !stream.is_waiting()
+                && streams.iter().any(|it| it.has_recovered_from(&streams[position], stream))
+            {
+                streams[position].verdict = Verdict::NotTriedAgain;
+            }
+        }
         for own in streams.chunk_by_mut(|one, other| one.group.client == other.group.client) {
             if own.iter().all(|stream| stream.served == 0) {
                 own.iter_mut().for_each(|stream| stream.verdict = stream.verdict.max(Verdict::NoAnswerYet));

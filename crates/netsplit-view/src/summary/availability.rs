@@ -155,9 +155,7 @@ fn point_to_longest(verdict: &mut Finding, run: &dyn Run, all: &Availability) {
         ));
     }
     if all.worst().is_some_and(|worst| worst.verdict == Verdict::NotTriedAgain) {
-        verdict
-            .explanation
-            .push(say!("The faults have ended, but what failed has not been tried again.").to_owned());
+        verdict.explanation.push(say!("What failed has not been tried again.").to_owned());
     }
 }
 
