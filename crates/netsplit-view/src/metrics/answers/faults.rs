@@ -9,8 +9,13 @@ use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 use netsplit_words::say;
 
+use super::Phase;
+use crate::format;
 use crate::stage::{graph, regions, wall};
 use crate::text::intervention_text;
+
+/// Further faults are only counted.
+const MOST_NAMED: usize = 4;
 
 /// One fault.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,6 +44,48 @@ impl Fault {
         let [clause, general_clause] = clauses.map(|text| graph::named(run, text));
         let since = since(what, period.to.is_some());
         Self { clause, from: period.from, to: period.to, general_clause, since }
+    }
+}
+
+/// `Writes while n2 was down and n3 was down`: some requests, with their phase and every fault in force during it.
+pub(super) fn subject(what: &str, phase: Phase, faults: &[Fault], index: usize, is_general: bool) -> String {
+    let end = |fault: &Fault| fault.to.unwrap_or(SimTime::MAX);
+    let told = |is_meant: &dyn Fn(&Fault) -> bool| {
+        let mut clauses = Vec::new();
+        for fault in faults.iter().filter(|fault| is_meant(fault)) {
+            let clause = if is_general { &fault.general_clause } else { &fault.clause };
+            if !clauses.contains(clause) {
+                clauses.push(clause.clone());
+            }
+        }
+        if clauses.len() > MOST_NAMED + 1 {
+            let count = clauses.split_off(MOST_NAMED).len();
+            clauses.push(say!("{count} more faults were active", count));
+        }
+        format::joined(&clauses)
+    };
+    let own = &faults[index];
+    let covers = |other: &Fault| other.from <= own.from && end(other) >= end(own);
+    let (subject, others) = match phase {
+        Phase::Whole => return what.to_owned(),
+        Phase::Before => return say!("{what} before {fault}", what, fault = told(&|it| it.from == own.from)),
+        Phase::During => (
+            say!("{what} while {fault}", what, fault = told(&covers)),
+            told(&|it| !covers(it) && it.from < end(own) && end(it) > own.from),
+        ),
+        Phase::After => (
+            say!(
+                "{what} after the period when {fault}",
+                what,
+                fault = told(&|it| covers(it) && it.to == own.to)
+            ),
+            told(&|it| it.from < end(own) && end(it) > end(own)),
+        ),
+    };
+    if others.is_empty() {
+        subject
+    } else {
+        say!("{subject} (for some of that time, {others})", subject, others)
     }
 }
 

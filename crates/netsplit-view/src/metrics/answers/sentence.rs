@@ -2,7 +2,7 @@
 
 use netsplit_words::say;
 
-use super::{Answers, Clients, Figures, P50, P99, Phase, Question};
+use super::{Answers, Clients, Figures, P50, P99, Phase, Question, faults};
 use crate::format;
 
 /// The figures for any question.
@@ -64,13 +64,9 @@ impl Answers {
 
     fn subject(&self, runs: u64, question: &Question) -> String {
         let what = self.requests(question.operations.title(), question.clients);
-        let fault = self.fault_of(question).map(|fault| &self.faults[fault]);
-        let clause = fault.map(|fault| if runs > 1 { &fault.general_clause } else { &fault.clause });
-        let subject = match (clause, question.phase) {
-            (None, _) | (_, Phase::Whole) => what,
-            (Some(fault), Phase::Before) => say!("{what} before {fault}", what, fault),
-            (Some(fault), Phase::During) => say!("{what} while {fault}", what, fault),
-            (Some(fault), Phase::After) => say!("{what} after the period when {fault}", what, fault),
+        let subject = match self.fault_of(question) {
+            Some(fault) => faults::subject(&what, question.phase, &self.faults, fault, runs > 1),
+            None => what,
         };
         if runs > 1 {
             say!("{subject}, over {runs} seeds", subject, runs = format::grouped(runs))
