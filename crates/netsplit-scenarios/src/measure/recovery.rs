@@ -12,6 +12,8 @@ use super::{FaultPeriod, Measurements, NEVER, Selection, Summary};
 const TOLERANCE: f64 = 0.05;
 /// A recovery is believed if the good requests after it are less likely than this to be luck.
 const LUCK: f64 = 0.01;
+/// This many slow requests beyond the tolerance can be chance.
+const STRAY: f64 = 2.0;
 /// How soon an outage must begin to count as the effect of a fault, in a system that stays slow.
 const ONSET: SimDuration = SimDuration::from_secs(1);
 /// No request counts as slow below this.
@@ -88,9 +90,11 @@ impl Measurements {
             return Recovery::Unknown;
         }
         let answers_again = outages.iter().max_by_key(|it| it.length()).map_or(origin, |it| it.to);
-        let end =
-            |bad: fn(&Outcomes) -> u64| end_of_trouble(&outcomes, bad, share + TOLERANCE * (1.0 - share));
-        match (end(|it| it.failed), end(|it| it.failed + it.slow)) {
+        let allowed = share + TOLERANCE * (1.0 - share);
+        let failures_end = end_of_trouble(&outcomes, |it| it.failed, allowed);
+        let slowness_end = end_of_trouble(&outcomes, |it| it.failed + it.slow, allowed)
+            .or_else(|| end_of_stray_slowness(&outcomes, failures_end?, allowed));
+        match (failures_end, slowness_end) {
             (None, _) => Recovery::Never,
             (Some(time), None) => {
                 // Among slow answers, long gaps occur by chance.
@@ -151,6 +155,15 @@ fn end_of_trouble(outcomes: &[Outcomes], bad: fn(&Outcomes) -> u64, allowed: f64
     let Some((end, all, bad)) = trouble else { return Some(SimTime::ZERO) };
     let later = i32::try_from(all_so_far - all).unwrap_or(i32::MAX);
     ((1.0 - bad as f64 / all as f64).powi(later) < LUCK).then_some(end)
+}
+
+/// The end of the last slow interval, unless the requests after `from` show that the system stays slow. A route with
+/// few requests has too few after a slow one to prove a recovery, but that is no evidence for the opposite.
+fn end_of_stray_slowness(outcomes: &[Outcomes], from: SimTime, allowed: f64) -> Option<SimTime> {
+    let later = || outcomes.iter().filter(|it| it.end > from);
+    let (all, slow) = later().fold((0, 0), |(all, slow), it| (all + it.all, slow + it.slow));
+    let is_stray = 2 * slow < all && slow as f64 <= allowed * all as f64 + STRAY;
+    is_stray.then(|| later().rfind(|it| it.slow > 0).map_or(from, |it| it.end))
 }
 
 #[cfg(test)]
