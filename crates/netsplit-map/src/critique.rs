@@ -21,6 +21,16 @@ const DECISIVE: [&str; 10] = [
 /// The entry of `assumed` by which an import says that it did not know which of a part's calls a request needs.
 pub(crate) const OPEN_CALLS: &str = "calls";
 
+/// The entry by which it says that it did not know whether requests need the part at all.
+pub(crate) const OPEN_NEED: &str = "needed";
+
+impl Part {
+    /// Whether it is only a guess that requests need it.
+    pub fn is_need_assumed(&self) -> bool {
+        self.assumed.iter().any(|it| it == OPEN_NEED)
+    }
+}
+
 /// Why requests fail while one server of a part is down, although it seems dispensable.
 pub struct Weakness {
     /// As a sentence.

@@ -71,12 +71,10 @@ impl Review {
 
         let singles = Vec::from_iter(impacts.iter().filter(|impact| impact.is_single_point()));
         let single_points = Vec::from_iter(singles.iter().map(|impact| impact.case.name.clone()));
-        conclusions.extend(match &single_points[..] {
-            [] => {
-                is_conclusive.then(|| say!("No crash of a single server keeps requests failing.").to_owned())
-            }
-            names => Some(say!("Single points of failure: {names}.", names = names.join(", "))),
-        });
+        if single_points.is_empty() && is_conclusive {
+            conclusions.push(say!("No crash of a single server keeps requests failing.").to_owned());
+        }
+        conclusions.extend(self.name_single_points(&single_points));
         conclusions.extend(other_harm(&impacts));
         conclusions.extend(self.map.caveats(&single_points).into_iter().filter(|_| !impacts.is_empty()));
         let curable = Vec::from_iter(singles.iter().map(|impact| &impact.case).filter(|_| is_conclusive));
@@ -107,6 +105,21 @@ impl Review {
             conclusions,
             survey,
         })
+    }
+
+    /// Those that rest on an open question of the import are set apart.
+    fn name_single_points(&self, names: &[String]) -> impl Iterator<Item = String> + use<> {
+        let listed = |is_guess: bool| {
+            let names = names
+                .iter()
+                .filter(|name| self.map.part(name).is_some_and(Part::is_need_assumed) == is_guess);
+            Some(Vec::from_iter(names.map(String::as_str)).join(", ")).filter(|names| !names.is_empty())
+        };
+        let certain = listed(false).map(|names| say!("Single points of failure: {names}.", names));
+        let guessed = listed(true).map(|names| {
+            say!("Single points only if requests need them, which the flowchart leaves open: {names}.", names)
+        });
+        certain.into_iter().chain(guessed)
     }
 
     async fn impacts(&self, survey: &Survey, runner: &impl Runner) -> Vec<Impact> {

@@ -72,6 +72,8 @@ pub(super) struct Draft {
     pub(super) roles: BTreeMap<usize, Role>,
     pub(super) notes: BTreeMap<Subject, Vec<String>>,
     pub(super) doubts: BTreeSet<Subject>,
+    /// The boxes that requests may not need, each with the doubt that says so.
+    pub(super) maybe_unneeded: Vec<(usize, Subject)>,
     /// By box.
     pub(super) questions: BTreeMap<usize, Question>,
     /// The boxes whose number of machines neither the chart nor the reader gives.

@@ -8,7 +8,7 @@ use super::chart::{Arrow, Chart};
 use super::defaults::{self, Open};
 use super::draft::{Draft, Link, Origin};
 use super::reading::{Machines, Reading, Role, Subject};
-use crate::critique::OPEN_CALLS;
+use crate::critique::{OPEN_CALLS, OPEN_NEED};
 use crate::{Call, Choice, Kind, Map, Part, Problem, Replication, Requests};
 
 impl Draft {
@@ -61,6 +61,9 @@ impl Draft {
                 }
             }
             part.assumed.extend(self.has_open_calls(at).then(|| OPEN_CALLS.to_owned()));
+            let may_be_unneeded =
+                self.maybe_unneeded.iter().any(|(it, doubt)| *it == at && self.is_open(*doubt));
+            part.assumed.extend(may_be_unneeded.then(|| OPEN_NEED.to_owned()));
             map.parts.push(part);
         }
         map.check()?;

@@ -78,6 +78,12 @@ fn kind(words: &Words) -> Option<Kind> {
     }
 }
 
+/// Whether a box's kind comes from a word before its last noun: a "Postgres exporter" need not be a database.
+pub(super) fn has_unknown_noun(words: &Words) -> bool {
+    let noun = words.last_word();
+    kind(words).is_some() && kind(&noun).is_none() && !noun.has(REPLICAS) && !noun.has(PRIMARIES)
+}
+
 /// The words of a box's first line, and of all its lines.
 pub(super) fn words(node: &Node<'_>) -> (Words, Words) {
     let lines = label::lines(node.label.unwrap_or(node.id));

@@ -6,7 +6,7 @@
 //! | its syntax: boxes and arrows | `syntax.rs`, `chart.rs`, `label.rs` |
 //! | a first draft, by the words of each box | `draft.rs`, `guess.rs`, `words.rs` |
 //! | the passes over it, and what they share | `prose.rs`, `kinds.rs`, `merge.rs`, `arrows.rs`, `routers.rs`, `implied.rs`; `steps.rs` |
-//! | what a chart leaves open: which arrows a request needs, and how many machines a box is | `choices.rs`, `machines.rs` |
+//! | what a chart leaves open: which arrows a request needs, and how many machines a box is | `choices.rs`, `needs.rs`, `machines.rs` |
 //! | the map, its settings, and how it was read | `finish.rs`, `defaults.rs`, `reading.rs` |
 //! | writing a flowchart, and reading back the settings in its comments | `write.rs`, `saved.rs` |
 //!
@@ -25,6 +25,7 @@ mod label;
 mod locate;
 mod machines;
 mod merge;
+mod needs;
 mod prose;
 mod reading;
 mod routers;
@@ -50,6 +51,7 @@ const REMARKS: usize = 200;
 const PASSES: &[fn(&mut Draft)] = &[
     Draft::drop_notes,
     Draft::dissolve_decisions,
+    Draft::doubt_feeders,
     Draft::drop_bystanders,
     Draft::follow_requests,
     Draft::revise_ends,
@@ -68,6 +70,7 @@ const PASSES: &[fn(&mut Draft)] = &[
     Draft::add_services,
     Draft::drop_idle,
     Draft::doubt_ends,
+    Draft::doubt_alternatives,
     Draft::ask_about_machines,
     Draft::separate_reads_from_writes,
     Draft::widen_unused_links,

@@ -42,6 +42,12 @@ impl Words {
             .rfind(|&at| is_listed(&self.0[at]) || (at > 0 && continues(at) && is_listed(&joined(at))))
     }
 
+    /// The last word that is no count or index.
+    pub(super) fn last_word(&self) -> Self {
+        let is_word = |word: &&String| word.chars().filter(|letter| letter.is_alphabetic()).count() > 1;
+        Self(self.0.iter().rfind(is_word).cloned().into_iter().collect())
+    }
+
     pub(super) fn has(&self, list: &str) -> bool {
         self.last(list).is_some()
     }
