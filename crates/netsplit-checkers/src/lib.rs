@@ -8,6 +8,8 @@
 pub mod causal;
 mod compat;
 pub mod convergence;
+#[doc(hidden)]
+pub mod evidence;
 pub mod generated;
 pub mod history;
 pub mod linear;

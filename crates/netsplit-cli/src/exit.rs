@@ -4,7 +4,7 @@ use std::error::Error;
 use std::io::{self, ErrorKind, Write};
 use std::process::ExitCode;
 
-use netsplit_checkers::verdict::Verdict;
+use netsplit_checkers::evidence::Judgement;
 use netsplit_formats::ExportError;
 use netsplit_formats::trace::TraceError;
 use netsplit_sim::run::Stopped;
@@ -26,11 +26,11 @@ pub enum Exit {
 
 impl Exit {
     /// The exit status for a verdict.
-    pub(crate) fn of_verdict(verdict: &Verdict) -> Self {
-        match verdict {
-            Verdict::Ok(_) => Self::Fine,
-            Verdict::Violation(_) => Self::Violated,
-            Verdict::Unknown(_) => Self::NotAsExpected,
+    pub(crate) fn of(judgement: Judgement) -> Self {
+        match judgement {
+            Judgement::Pass(_) => Self::Fine,
+            Judgement::Inconclusive(_) => Self::NotAsExpected,
+            Judgement::Fail => Self::Violated,
         }
     }
 

@@ -2,13 +2,13 @@
 
 use std::io::{self, Write};
 
+use netsplit_checkers::evidence::{Doubt, Judgement};
 use netsplit_checkers::history::Row;
 use netsplit_checkers::model::Model;
 use netsplit_checkers::verdict::{Consistency, Verdict, Witness};
 use netsplit_checkers::words;
 use netsplit_view::format;
 use netsplit_view::history::words::spoken;
-use netsplit_words::told;
 use serde_json::{Value, json};
 
 use crate::case::Case;
@@ -50,13 +50,10 @@ impl CheckedClaim<'_> {
 
     /// The verdict as a sentence, prefixed with its symbol.
     pub(crate) fn signed(&self) -> String {
-        let is_empty = || words::counts(&self.case.account.history).0 == 0;
-        let sign = match self.verdict {
-            _ if self.is_vacuous() => '?',
-            Verdict::Ok(_) if is_empty() => '…',
-            Verdict::Ok(_) => '✓',
-            Verdict::Violation(_) => '✗',
-            Verdict::Unknown(_) => '?',
+        let sign = match self.judgement() {
+            Judgement::Pass(_) => '✓',
+            Judgement::Inconclusive(_) => '?',
+            Judgement::Fail => '✗',
         };
         format!("{sign} {}", self.sentence())
     }
@@ -68,7 +65,7 @@ impl CheckedClaim<'_> {
             "history": self.case.title,
             "claim": self.claim.name(),
             "model": self.claim.model().map(Model::name),
-            "verdict": if self.is_vacuous() { "unknown" } else { self.verdict.name() },
+            "verdict": if self.lack().is_some() { "unknown" } else { self.verdict.name() },
             "sentence": self.sentence(),
             "answered": answered,
             "refused": refused,
@@ -85,13 +82,16 @@ impl CheckedClaim<'_> {
 
     /// The exit status for the verdict.
     pub(crate) fn exit(&self) -> Exit {
-        if self.is_vacuous() { Exit::NotAsExpected } else { Exit::of_verdict(self.verdict) }
+        Exit::of(self.judgement())
     }
 
-    /// Whether the claim holds only because every operation was refused or went unanswered. A system that is down would
-    /// otherwise pass every check.
-    fn is_vacuous(&self) -> bool {
-        matches!((self.verdict, self.counts()), (Verdict::Ok(_), [0, refused, unanswered]) if refused + unanswered > 0)
+    fn judgement(&self) -> Judgement {
+        Judgement::of_history(&self.case.account.history, self.verdict)
+    }
+
+    /// What the history lacks, if the checker has found no violation in it.
+    fn lack(&self) -> Option<Doubt> {
+        self.judgement().doubt().filter(|doubt| *doubt != Doubt::Unfinished)
     }
 
     /// The numbers of answered, refused and unanswered operations.
@@ -102,8 +102,8 @@ impl CheckedClaim<'_> {
     }
 
     fn sentence(&self) -> String {
-        if self.is_vacuous() {
-            return format!("unknown: {}", told(words::NONE_ANSWERED));
+        if let Some(doubt) = self.lack() {
+            return format!("unknown: {}", doubt.reason());
         }
         words::verdict(&self.case.account, self.claim, &self.case.account.history, self.verdict)
     }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use netsplit_checkers::evidence::Judgement;
 use netsplit_checkers::history::History;
 use netsplit_checkers::measures::Stale;
 use netsplit_checkers::model::Model;
@@ -152,16 +153,26 @@ impl Trial {
         let Some((checks, model)) = self.probe.checks.as_ref().zip(self.model) else { return true };
         let Some(claim) = checks.claims.get(answers.len()) else { return true };
         match (&mut self.check, &self.history) {
-            (Some(check), _) => {
+            (Some(check), Some(history)) => {
                 if let Some(verdict) = check.run(steps.into()) {
-                    answers.push(Answer::of(&verdict));
+                    let judgement = Judgement::of_history(history, &verdict);
+                    answers.push(if judgement.doubt().is_some() {
+                        Answer::Unknown
+                    } else {
+                        Answer::of(&verdict)
+                    });
+                    // A scenario without clients claims nothing about them.
+                    let doubt = judgement.doubt().filter(|_| self.run.topology().clients > 0);
+                    self.sample.shortfalls.extend(doubt.map(|doubt| {
+                        say!("the check of the history is inconclusive: {why}", why = doubt.reason())
+                    }));
                     self.check = None;
                 }
             }
             (None, Some(history)) => {
                 self.check = Some(search::begin(claim.of(model), Arc::clone(history), Budget(checks.steps)));
             }
-            (None, None) => answers.push(Answer::Unknown),
+            (_, None) => answers.push(Answer::Unknown),
         }
         false
     }

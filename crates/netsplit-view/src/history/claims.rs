@@ -1,5 +1,6 @@
 //! The verdict on one consistency claim about a client history.
 
+use netsplit_checkers::evidence::Judgement;
 use netsplit_checkers::history::{Row, Time};
 use netsplit_checkers::verdict::{Consistency, Reason, Verdict, Witness};
 use netsplit_checkers::words::{self, Names};
@@ -40,7 +41,7 @@ impl Standing<'_> {
 /// The verdict on a whole history. The detail of a violation is its first reason.
 #[doc(hidden)]
 pub fn finding(account: &Account, what: Consistency, standing: Standing<'_>) -> Finding {
-    let (mut moment, mut why) = (None, None);
+    let (mut status, mut moment, mut why) = (standing.status(), None, None);
     let title = match standing {
         Standing::Nothing => format::capital(told(words::NOTHING)),
         Standing::Checking => format::capital(&words::checking(account, account.until)),
@@ -50,9 +51,15 @@ pub fn finding(account: &Account, what: Consistency, standing: Standing<'_>) -> 
             why = witness.reasons.first().map(|reason| words::reason(account, &account.history, reason));
             broken(what, witness, account.time(since(account, witness.stuck)))
         }
+        Standing::Known(known @ Verdict::Ok(_))
+            if let Some(doubt) = Judgement::of_history(&account.history, known).doubt() =>
+        {
+            status = Status::Untested;
+            format::capital(doubt.reason())
+        }
         Standing::Known(known) => format::capital(&words::verdict(account, what, &account.history, known)),
     };
-    let finding = Finding::new(what.name(), standing.status(), &title, &why.unwrap_or_default());
+    let finding = Finding::new(what.name(), status, &title, &why.unwrap_or_default());
     Finding { moment, is_in_history: true, ..finding }
 }
 

@@ -1,11 +1,12 @@
 //! Findings about what clients saw: its consistency, and whether the replicas agree.
 
+use netsplit_checkers::evidence::{Answers, Doubt, Evidence, Judgement};
 use netsplit_checkers::history::{Outcome, Request, Row, Value};
 use netsplit_checkers::verdict::{Consistency, Reason, Verdict, Why, Witness};
 use netsplit_checkers::words::{self, Names};
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::describe::Replicas;
-use netsplit_sim::history::{Function, Outcome as Ended, Value as Stored};
+use netsplit_sim::history::{Outcome as Ended, Value as Stored};
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
@@ -39,10 +40,9 @@ pub(super) fn verdict(run: &dyn Run, HistoryCheck { what, search, stronger }: Hi
     let Coverage { rows, end, is_partial } = Coverage::of(run);
     // During playback, the search of a long history lags behind the run.
     let rows = rows.iter().take(search.map_or(usize::MAX, |(account, _)| account.operations().len()));
-    let answers = rows.filter_map(|row| Some((row.operation.function, row.returned_by(end.step)?.1)));
-    let served = answers.filter(|(_, outcome)| !matches!(outcome, Ended::Fail | Ended::Info));
-    // Writes alone cannot violate any model.
-    let is_tested = served.clone().any(|(function, _)| matches!(function, Function::Read | Function::Cas));
+    let ended = rows.filter(|row| row.returned_by(end.step).is_some());
+    let answers = Answers::of(ended.map(|row| judge::operation(row, end.step)));
+    let doubt = Judgement::unviolated(Evidence::History(answers)).doubt();
     let open =
         |status, detail: &str| Finding::new(what.name(), status, &format::capital(words::noun(what)), detail);
     let finding = match search {
@@ -50,7 +50,10 @@ pub(super) fn verdict(run: &dyn Run, HistoryCheck { what, search, stronger }: Hi
             let finding = violation(account, what, witness);
             Finding { detail: own_stale_read(run, what).unwrap_or(finding.detail), ..finding }
         }
-        _ if !is_tested && !is_partial => open(Status::Untested, say!("no read has been answered")),
+        _ if let Some(doubt) = doubt.filter(|_| !is_partial) => {
+            // Before the first answer, a read is what the visitor has to wait for.
+            open(Status::Untested, if answers.reads == 0 { Doubt::NoRead } else { doubt }.reason())
+        }
         Some((account, Standing::Nothing | Standing::Checking)) => {
             open(Status::Pending, &words::checking(account, account.until))
         }
@@ -68,9 +71,12 @@ pub(super) fn verdict(run: &dyn Run, HistoryCheck { what, search, stronger }: Hi
                 ),
             )
         }
-        _ => {
-            Finding::new(what.name(), Status::Ok, say!("Consistent so far"), &satisfied(what, served.count()))
-        }
+        _ => Finding::new(
+            what.name(),
+            Status::Ok,
+            say!("Consistent so far"),
+            &satisfied(what, answers.answered),
+        ),
     };
     let weaker = search.zip(stronger).filter(|_| finding.status == Status::Ok);
     let finding =
@@ -109,8 +115,8 @@ fn only_regular(account: &Account, what: Consistency, stronger: Standing<'_>) ->
     })
 }
 
-fn satisfied(what: Consistency, answers: usize) -> String {
-    let count = format::grouped(answers as u64);
+fn satisfied(what: Consistency, answers: u64) -> String {
+    let count = format::grouped(answers);
     match what {
         Consistency::Linearizable(_) => {
             say!("{count, plural, one {# answer is} other {# answers are}} linearizable", count)

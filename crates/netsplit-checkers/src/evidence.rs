@@ -1,0 +1,224 @@
+//! The one rule for a pass: nothing went wrong, and something happened that could have.
+//!
+//! Every command and the page state their verdicts as a [`Judgement`]. A [`Pass`] can be made only from [`Evidence`]
+//! that suffices, so “nothing wrong was seen” is never enough.
+
+use std::borrow::Borrow;
+
+use netsplit_words::say;
+use serde::{Deserialize, Serialize};
+
+use crate::history::{History, Operation, Outcome, Request, Value};
+use crate::verdict::Verdict;
+
+/// The verdict on one claim.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Judgement {
+    /// It was put to the test, and held.
+    Pass(Pass),
+    /// It was not violated, but that shows nothing.
+    Inconclusive(Doubt),
+    /// It was violated.
+    Fail,
+}
+
+/// Evidence that suffices.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Pass(Evidence);
+
+/// What was answered, checked or explored.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Evidence {
+    /// For a consistency model: the clients' operations.
+    History(Answers),
+    /// For a claim about requests.
+    Requests {
+        /// How many of those that it is about were sent.
+        sent: u64,
+        /// How many of them have a result that tests it.
+        counted: u64,
+    },
+    /// For a property, which needs no clients: the runs, states or faults in which it could have failed.
+    Checks(u64),
+}
+
+/// Why a claim is inconclusive.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Doubt {
+    /// No client asked for anything.
+    NothingSent,
+    /// Everything was refused, timed out or is still waiting.
+    NoneAnswered,
+    /// Updates alone cannot violate a consistency model.
+    NoRead,
+    /// Nor can a store that never changes.
+    NoUpdate,
+    /// The claim would be violated if the requests that are stuck failed.
+    StillWaiting,
+    /// No request has met a fault that lasts.
+    UntestedFault,
+    /// The run has no value for a measure.
+    NothingToMeasure,
+    /// The situation that the claim is about never arose.
+    NotTested,
+    /// A check or a search gave up.
+    Unfinished,
+}
+
+/// The operations of one or more histories, counted by what they can show.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Answers {
+    /// All operations.
+    pub sent: u64,
+    /// Those that succeeded.
+    pub answered: u64,
+    /// Those of them whose result depends on the state.
+    pub reads: u64,
+    /// The operations that were meant to change the state.
+    pub updates: u64,
+    /// The answers that show such a change.
+    pub effects: u64,
+}
+
+impl Judgement {
+    /// The verdict on a claim that was not violated.
+    pub fn unviolated(evidence: Evidence) -> Self {
+        evidence.doubt().map_or(Self::Pass(Pass(evidence)), Self::Inconclusive)
+    }
+
+    /// The verdict on any claim.
+    pub fn of(is_violated: bool, evidence: Evidence) -> Self {
+        if is_violated { Self::Fail } else { Self::unviolated(evidence) }
+    }
+
+    /// The verdict on a consistency model, from that of its checker.
+    pub fn of_history(history: &History, verdict: &Verdict) -> Self {
+        match verdict {
+            Verdict::Ok(_) => Self::unviolated(Evidence::History(Answers::of(history.operations()))),
+            Verdict::Violation(_) => Self::Fail,
+            Verdict::Unknown(_) => Self::Inconclusive(Doubt::Unfinished),
+        }
+    }
+
+    /// Withdraws a pass if a doubt applies.
+    #[must_use]
+    pub fn unless(self, applies: bool, doubt: Doubt) -> Self {
+        if applies && self.is_pass() { Self::Inconclusive(doubt) } else { self }
+    }
+
+    /// The first of the worst verdicts. Without any claim, nothing has passed.
+    pub fn of_all(all: impl IntoIterator<Item = Self>) -> Self {
+        let worst =
+            all.into_iter().reduce(|one, other| if other.severity() > one.severity() { other } else { one });
+        worst.unwrap_or(Self::Inconclusive(Doubt::NotTested))
+    }
+
+    /// Higher is worse.
+    pub fn severity(self) -> u8 {
+        match self {
+            Self::Pass(_) => 0,
+            Self::Inconclusive(_) => 1,
+            Self::Fail => 2,
+        }
+    }
+
+    /// Whether it is a pass.
+    pub fn is_pass(self) -> bool {
+        matches!(self, Self::Pass(_))
+    }
+
+    /// Why it is inconclusive, if it is.
+    pub fn doubt(self) -> Option<Doubt> {
+        if let Self::Inconclusive(doubt) = self { Some(doubt) } else { None }
+    }
+
+    /// Its name in JSON.
+    pub fn name(self) -> &'static str {
+        ["pass", "inconclusive", "fail"][usize::from(self.severity())]
+    }
+}
+
+impl Pass {
+    /// What it rests on.
+    pub fn evidence(self) -> Evidence {
+        self.0
+    }
+}
+
+impl Evidence {
+    fn doubt(self) -> Option<Doubt> {
+        match self {
+            Self::History(Answers { sent: 0, .. }) | Self::Requests { sent: 0, .. } => {
+                Some(Doubt::NothingSent)
+            }
+            Self::History(Answers { answered: 0, .. }) | Self::Requests { counted: 0, .. } => {
+                Some(Doubt::NoneAnswered)
+            }
+            Self::History(Answers { reads: 0, .. }) => Some(Doubt::NoRead),
+            Self::History(Answers { updates: 1.., effects: 0, .. }) => Some(Doubt::NoUpdate),
+            Self::Checks(0) => Some(Doubt::NotTested),
+            _ => None,
+        }
+    }
+}
+
+impl Doubt {
+    /// It as a clause in the user's language.
+    pub fn reason(self) -> &'static str {
+        match self {
+            Self::NothingSent => say!("no such request was sent"),
+            Self::NoneAnswered => say!("no operation was answered, so there is nothing to check"),
+            Self::NoRead => say!("no read has been answered"),
+            Self::NoUpdate => say!("no write has been answered"),
+            Self::StillWaiting => say!("requests were still waiting at the end, and may yet fail"),
+            Self::UntestedFault => say!("no request has met the last fault"),
+            Self::NothingToMeasure => say!("there is nothing to measure"),
+            Self::NotTested => say!("nothing put it to the test"),
+            Self::Unfinished => say!("the check did not finish"),
+        }
+    }
+}
+
+impl Answers {
+    /// Counts operations.
+    pub fn of(operations: impl IntoIterator<Item = impl Borrow<Operation>>) -> Self {
+        let mut all = Self::default();
+        operations.into_iter().for_each(|operation| all.add(operation.borrow()));
+        all
+    }
+
+    fn add(&mut self, operation: &Operation) {
+        let (reads, updates) = match operation.request {
+            Request::Read => (true, false),
+            Request::Cas { .. } | Request::Dequeue | Request::Acquire => (true, true),
+            _ => (false, true),
+        };
+        self.sent += 1;
+        self.updates += u64::from(updates);
+        if let Some((_, Outcome::Ok(result))) = &operation.returned {
+            self.answered += 1;
+            self.reads += u64::from(reads);
+            // A write that has timed out may still show in a read.
+            self.effects += u64::from(updates || result.as_ref().is_some_and(is_written));
+        }
+    }
+
+    /// Adds the counts of another history.
+    pub fn merge(&mut self, other: Self) {
+        self.sent += other.sent;
+        self.answered += other.answered;
+        self.reads += other.reads;
+        self.updates += other.updates;
+        self.effects += other.effects;
+    }
+}
+
+/// Whether a value differs from the initial one of every model.
+fn is_written(value: &Value) -> bool {
+    match value {
+        Value::Absent => false,
+        Value::Number(number) => *number != 0,
+        Value::Text(text) => !text.is_empty(),
+        Value::Many(values) => !values.is_empty(),
+    }
+}
