@@ -3,6 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
+use netsplit_checkers::evidence::{Doubt, Judgement};
 use netsplit_scenarios::measure::aggregate::Aggregate;
 use netsplit_scenarios::measure::{Measure, Unit};
 use netsplit_sim::time::SimDuration;
@@ -20,10 +21,16 @@ pub struct Requirement {
 /// Whether some runs meet a requirement.
 #[derive(Debug, PartialEq)]
 pub(crate) struct Checked {
-    pub(crate) is_met: bool,
+    pub(crate) judgement: Judgement,
     /// The worst value.
     pub(crate) value: Option<f64>,
     pub(crate) sentence: String,
+}
+
+impl Checked {
+    pub(crate) fn is_met(&self) -> bool {
+        self.judgement.is_pass()
+    }
 }
 
 impl FromStr for Requirement {
@@ -68,48 +75,55 @@ impl fmt::Display for Requirement {
 }
 
 impl Requirement {
-    fn allows(&self, value: Option<f64>) -> bool {
-        value.is_some_and(|value| match value == self.limit {
-            true => self.allows_equal,
-            false => (value < self.limit) == self.is_upper,
-        })
+    fn allows(&self, value: f64) -> bool {
+        if value == self.limit { self.allows_equal } else { (value < self.limit) == self.is_upper }
     }
 
     /// Checks the strict value of each seed. All of them must meet the requirement, except that `recovered` is
     /// itself a share of the seeds.
     pub(crate) fn check(&self, runs: &Aggregate) -> Checked {
-        let seeds = Vec::from_iter(runs.values(self.measure).map(|(seed, value)| (seed, value.strict())));
         if self.measure.name() == "recovered" {
-            let are_judged = seeds.iter().all(|(_, value)| value.is_some());
-            return self.checked(runs.estimate(self.measure).strict.filter(|_| are_judged), "");
+            let seeds = runs.judge(self.measure, &|_| true);
+            let evidence = Judgement::of_all(seeds.iter().map(|(.., judgement)| *judgement));
+            let share = runs.estimate(self.measure).strict.filter(|_| evidence.is_pass());
+            let is_violated = share.is_some_and(|share| !self.allows(share));
+            return self.checked(share, if is_violated { Judgement::Fail } else { evidence }, "");
         }
-        // Nothing to measure is worse than any value.
-        let badness = |value: Option<f64>| match value {
-            None => (true, 0.0),
-            Some(value) => (false, if self.is_upper { value } else { -value }),
+        let seeds = runs.judge(self.measure, &|value| self.allows(value));
+        let badness = |(_, value, judgement): &(u64, Option<f64>, Judgement)| {
+            (judgement.severity(), value.map(|value| if self.is_upper { value } else { -value }))
         };
-        let worst =
-            seeds.iter().reduce(|one, other| if badness(other.1) > badness(one.1) { other } else { one });
-        let failing = seeds.iter().filter(|(_, value)| !self.allows(*value)).count();
-        let detail = match worst {
-            Some((seed, _)) if seeds.len() > 1 => {
-                format!(" (in the worst seed, {seed}; {failing} of {} seeds fail)", seeds.len())
-            }
-            _ => String::new(),
+        let Some(&(seed, value, judgement)) =
+            seeds.iter().reduce(|one, other| if badness(other) > badness(one) { other } else { one })
+        else {
+            return self.checked(None, Judgement::Inconclusive(Doubt::NothingToMeasure), "");
         };
-        self.checked(worst.and_then(|(_, value)| *value), &detail)
+        let failing = seeds.iter().filter(|(.., judgement)| !judgement.is_pass()).count();
+        let detail = match seeds.len() {
+            1 => String::new(),
+            all => format!(" (in the worst seed, {seed}; {failing} of {all} seeds fail)"),
+        };
+        self.checked(value, judgement, &detail)
     }
 
-    fn checked(&self, value: Option<f64>, detail: &str) -> Checked {
-        let (is_met, name) = (self.allows(value), self.measure.name());
+    fn checked(&self, value: Option<f64>, judgement: Judgement, detail: &str) -> Checked {
+        let name = self.measure.name();
         let found = match value {
             None => format!("there is nothing to measure for {name}"),
             Some(value) if value.is_finite() => format!("{name} is {}", shown(value, self.measure.unit())),
             Some(_) if self.measure.is_latency() => format!("{name} is infinite, since requests failed"),
             Some(_) => format!("{name} is infinite, since the system has not recovered"),
         };
-        let verdict = if is_met { "is met" } else { "is not met" };
-        Checked { is_met, value, sentence: format!("{self} {verdict}: {found}{detail}") }
+        let verdict = match judgement {
+            Judgement::Pass(_) => format!("is met: {found}"),
+            Judgement::Fail => format!("is not met: {found}"),
+            Judgement::Inconclusive(Doubt::NothingToMeasure) => format!("is inconclusive: {found}"),
+            Judgement::Inconclusive(doubt) if value.is_none() => {
+                format!("is inconclusive: {found}; {}", doubt.reason())
+            }
+            Judgement::Inconclusive(doubt) => format!("is inconclusive: {found}, but {}", doubt.reason()),
+        };
+        Checked { judgement, value, sentence: format!("{self} {verdict}{detail}") }
     }
 }
 
@@ -129,13 +143,15 @@ fn shown(value: f64, unit: Unit) -> String {
 mod tests {
     use netsplit_scenarios::measure::query::{Query, Reading, Value};
 
-    use super::{Aggregate, Checked, Requirement};
+    use super::{Aggregate, Checked, Requirement, SimDuration};
 
     fn check(text: &str, values: &[Option<f64>]) -> Checked {
         let requirement: Requirement = text.parse().expect("a requirement");
         let mut runs = Aggregate::new(&Query::whole(&[requirement.measure]));
         for (seed, value) in (0..).zip(values) {
-            runs.add(seed, Reading { values: vec![Value::new(*value, *value)], ..Reading::default() });
+            let mut reading = Reading { values: vec![Value::new(*value, *value)], ..Reading::default() };
+            reading.summary.latencies.record(SimDuration::from_millis(1));
+            runs.add(seed, reading);
         }
         requirement.check(&runs)
     }
@@ -153,7 +169,7 @@ mod tests {
             ("dropped<10", 9.0, true),
             ("recovery<1h", f64::INFINITY, false),
         ] {
-            assert_eq!(check(text, &[Some(value)]).is_met, is_met, "{text}");
+            assert_eq!(check(text, &[Some(value)]).is_met(), is_met, "{text}");
         }
     }
 
@@ -173,7 +189,7 @@ mod tests {
             "p99<50ms is not met: p99 is 79 ms (in the worst seed, 1; 2 of 3 seeds fail)"
         );
         assert_eq!(check("goodput>5/s", &[Some(9.0), Some(6.0)]).value, Some(6.0));
-        assert!(!check("goodput>5/s", &[Some(9.0), None]).is_met);
-        assert!(check("recovered>=50%", &[Some(1.0), Some(0.0)]).is_met);
+        assert!(!check("goodput>5/s", &[Some(9.0), None]).is_met());
+        assert!(check("recovered>=50%", &[Some(1.0), Some(0.0)]).is_met());
     }
 }

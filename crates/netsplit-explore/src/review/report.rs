@@ -107,6 +107,25 @@ impl Review {
         })
     }
 
+    /// Whether the runs could have lost a write.
+    pub fn stores_writes(&self, report: &Report) -> bool {
+        self.gets_writes(report, |part| part.kind == Kind::Database || part.kind.is_asynchronous())
+    }
+
+    /// Whether they could have charged anybody.
+    pub fn charges(&self, report: &Report) -> bool {
+        self.gets_writes(report, |part| part.charges)
+    }
+
+    fn gets_writes(&self, report: &Report, is_meant: fn(&Part) -> bool) -> bool {
+        let has_writes = self.base.scenario.extension().load.iter().any(|users| users.reads_ppm < 1_000_000);
+        // The servers of a cluster do not count their requests.
+        let is_used = |(at, part): (usize, &Part)| {
+            part.is_cluster() || self.servers(at, &report.survey.healthy.usage).any(|it| it.received > 0)
+        };
+        has_writes && self.map.parts.iter().enumerate().filter(|(_, part)| is_meant(part)).any(is_used)
+    }
+
     /// Those that rest on an open question of the import are set apart.
     fn name_single_points(&self, names: &[String]) -> impl Iterator<Item = String> + use<> {
         let listed = |is_guess: bool| {

@@ -1,5 +1,6 @@
 //! The results of a study, one measure at a time.
 
+use netsplit_checkers::evidence::Doubt;
 use netsplit_scenarios::measure::grid::{Cell, Estimate, Grid};
 use netsplit_scenarios::measure::{Measure, Unit};
 use netsplit_words::say;
@@ -29,7 +30,18 @@ fn cell(point: &PointResults, measure: Measure) -> Cell {
                         .to_owned(),
                 );
             }
-            Cell::Measured(Estimate { warnings, ..whole.estimate(measure) })
+            let mut estimate = whole.estimate(measure);
+            if estimate.waiting.is_some() {
+                warnings.push(Doubt::StillWaiting.reason().to_owned());
+            }
+            let doubt =
+                whole.doubt(measure).filter(|it| matches!(it, Doubt::NoneAnswered | Doubt::UntestedFault));
+            warnings.extend(doubt.map(|doubt| doubt.reason().to_owned()));
+            if doubt.is_some() || whole.pooled.asked() == 0 {
+                // Such a point must not count as one within a limit.
+                estimate.strict = estimate.strict.filter(|value| value.is_infinite());
+            }
+            Cell::Measured(Estimate { warnings, ..estimate })
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use netsplit_checkers::evidence::{Doubt, Evidence, Judgement};
 use netsplit_sim::time::SimTime;
 
 use super::grid::Estimate;
@@ -12,14 +13,36 @@ use super::{Measure, Outage, Recovery, Summary};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Aggregate {
     measures: Vec<Measure>,
-    /// The values of those measures, by seed.
-    runs: BTreeMap<u64, Vec<Value>>,
+    /// By seed.
+    runs: BTreeMap<u64, MeasuredRun>,
     /// The requests of all runs together.
     pub pooled: Summary,
     /// The outage and the recovery by seed, if the query asks for them.
     pub disruptions: BTreeMap<u64, (Option<Outage>, Recovery)>,
     /// The earliest time at which the load of a run stopped.
     pub load_stopped: Option<SimTime>,
+}
+
+/// The values of one run's measures, and what they rest on.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct MeasuredRun {
+    values: Vec<Value>,
+    sent: u64,
+    ended: u64,
+    answered: u64,
+    has_untested_fault: bool,
+}
+
+impl MeasuredRun {
+    fn judge(&self, measure: Measure, value: Value, allows: &dyn Fn(f64) -> bool) -> Judgement {
+        // A failure is a result for a measure of requests, but says nothing about the load that servers can bear.
+        let counted = if measure.is_of_servers() { self.answered } else { self.ended };
+        let is_violated = value.strict().is_some_and(|value| !allows(value));
+        Judgement::of(is_violated, Evidence::Requests { sent: self.sent, counted })
+            .unless(value.strict().is_none(), Doubt::NothingToMeasure)
+            .unless(!value.at_worst().is_some_and(allows), Doubt::StillWaiting)
+            .unless(self.has_untested_fault, Doubt::UntestedFault)
+    }
 }
 
 impl Aggregate {
@@ -36,8 +59,10 @@ impl Aggregate {
 
     /// Adds the run with this seed.
     pub fn add(&mut self, seed: u64, reading: Reading) {
-        self.runs.insert(seed, reading.values);
-        self.pooled.merge(&reading.summary);
+        let Reading { values, summary, has_untested_fault, .. } = reading;
+        let (sent, ended, answered) = (summary.asked(), summary.ended(), summary.answered());
+        self.runs.insert(seed, MeasuredRun { values, sent, ended, answered, has_untested_fault });
+        self.pooled.merge(&summary);
         self.disruptions.extend(reading.disruption.map(|disruption| (seed, disruption)));
         self.load_stopped = self.load_stopped.into_iter().chain(reading.load_stopped).min();
     }
@@ -50,14 +75,31 @@ impl Aggregate {
     /// Each seed with its value, in the order of the seeds. Empty unless the query has this measure.
     pub fn values(&self, measure: Measure) -> impl Iterator<Item = (u64, Value)> {
         let index = self.measures.iter().position(|other| *other == measure);
-        self.runs.iter().filter_map(move |(seed, values)| Some((*seed, *values.get(index?)?)))
+        self.runs.iter().filter_map(move |(seed, run)| Some((*seed, *run.values.get(index?)?)))
+    }
+
+    /// Each seed with its strict value, and whether that keeps to a limit.
+    pub fn judge(
+        &self,
+        measure: Measure,
+        allows: &dyn Fn(f64) -> bool,
+    ) -> Vec<(u64, Option<f64>, Judgement)> {
+        let judged = |(seed, value): (u64, Value)| {
+            (seed, value.strict(), self.runs[&seed].judge(measure, value, allows))
+        };
+        self.values(measure).map(judged).collect()
+    }
+
+    /// Why some run could not pass even the most generous limit.
+    pub fn doubt(&self, measure: Measure) -> Option<Doubt> {
+        Judgement::of_all(self.judge(measure, &|_| true).into_iter().map(|(.., judgement)| judgement)).doubt()
     }
 
     /// A measure over all runs; see [`Measure::is_median`].
     pub fn estimate(&self, measure: Measure) -> Estimate {
-        let [values, stricts] = [Value::plain, Value::strict].map(|which| self.ranked(measure, which));
+        let [values, stricts] = [Value::plain, Value::at_worst].map(|which| self.ranked(measure, which));
         let (value, strict) = if measure.is_of_summary() {
-            (measure.of_summary(&self.pooled), measure.strict_of_summary(&self.pooled))
+            (measure.of_summary(&self.pooled), measure.strict_of_summary(&self.pooled.at_worst()))
         } else if measure.is_median() {
             (median(&values).map(|run| run.0), median(&stricts).map(|run| run.0))
         } else {
@@ -71,6 +113,8 @@ impl Aggregate {
             strict,
             range: range.filter(|_| measure.is_median()),
             failed: self.pooled.failed_share(),
+            waiting: (self.pooled.stalled > 0)
+                .then(|| self.pooled.stalled as f64 / self.pooled.asked() as f64),
             seed: median(&values).map(|run| run.1).or(self.runs.keys().next().copied()).unwrap_or_default(),
             warnings: Vec::new(),
         }

@@ -49,6 +49,8 @@ pub struct Estimate {
     pub range: Option<(f64, f64)>,
     /// The share of requests that failed.
     pub failed: Option<f64>,
+    /// The share of requests that were stalled at the end, if any were.
+    pub waiting: Option<f64>,
     /// The seed of the median run.
     pub seed: u64,
     /// What casts doubt on the value, such as a violated property.

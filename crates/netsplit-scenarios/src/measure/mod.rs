@@ -18,6 +18,7 @@ pub mod query;
 mod recovery;
 mod series;
 mod summary;
+mod unsettled;
 mod worst_route;
 
 use std::collections::BTreeSet;
@@ -254,9 +255,16 @@ impl Measurements {
         for interval in self.telemetry.intervals().filter(|interval| has(interval.start)) {
             selection.add(interval, &mut summary);
         }
+        let stalled = self.stalled_streams();
         let in_flight = self.in_flight.iter().filter(|request| selection.has(request.group));
         for request in in_flight.filter(|request| has(self.telemetry.belongs_at(request.arrived))) {
-            *if request.is_overdue { &mut summary.timed_out } else { &mut summary.in_flight } += 1;
+            if request.is_overdue {
+                summary.timed_out += 1;
+            } else {
+                summary.in_flight += 1;
+                summary.waits.record(self.now.since(request.arrived));
+                summary.stalled += u64::from(stalled.contains(&request.group));
+            }
         }
         for range in ranges {
             summary.span = summary.span + range.end.min(self.end()).since(range.start);

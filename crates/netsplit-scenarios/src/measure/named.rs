@@ -117,6 +117,11 @@ impl Measure {
         }
     }
 
+    /// Whether it is about servers. Those of a dead cluster are idle, and have no queue.
+    pub(super) fn is_of_servers(self) -> bool {
+        matches!(self.source, Source::Server(_) | Source::Dropped)
+    }
+
     /// Whether a summary is enough to compute it.
     pub fn is_of_summary(self) -> bool {
         self.is_latency() || matches!(self.source, Source::Requests(_))

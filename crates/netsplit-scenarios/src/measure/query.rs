@@ -41,16 +41,22 @@ pub struct Reading {
     pub disruption: Option<(Option<Outage>, Recovery)>,
     /// When the load stopped at the protocol's limit, if it did.
     pub load_stopped: Option<SimTime>,
+    /// Whether the period has a fault that no request has met.
+    pub has_untested_fault: bool,
 }
 
-/// The value and the strict value of a measure in one run. They are kept as bits, because JSON has no infinity.
+/// The values of a measure in one run. They are kept as bits, because JSON has no infinity.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Value([Option<u64>; 2]);
+pub struct Value([Option<u64>; 3]);
 
 impl Value {
     /// `None` stands for nothing to measure.
     pub fn new(plain: Option<f64>, strict: Option<f64>) -> Self {
-        Self([plain, strict].map(|value| value.map(f64::to_bits)))
+        Self::of([plain, strict, strict])
+    }
+
+    fn of(values: [Option<f64>; 3]) -> Self {
+        Self(values.map(|value| value.map(f64::to_bits)))
     }
 
     /// See [`Measurements::value`].
@@ -61,6 +67,11 @@ impl Value {
     /// See [`Measurements::strict_value`].
     pub fn strict(self) -> Option<f64> {
         self.0[1].map(f64::from_bits)
+    }
+
+    /// The strict value if the stalled requests time out.
+    pub fn at_worst(self) -> Option<f64> {
+        self.0[2].map(f64::from_bits)
     }
 }
 
@@ -83,19 +94,24 @@ impl Measurements {
         let summary = self.summary(selection, period);
         let value = |&measure: &Measure| {
             if measure.is_of_summary() {
-                Value::new(measure.of_summary(&summary), measure.strict_of_summary(&summary))
-            } else {
-                Value::new(
-                    self.value(measure, selection, period),
-                    self.strict_value(measure, selection, period),
-                )
+                let at_worst = measure.strict_of_summary(&summary.at_worst());
+                return Value::of([
+                    measure.of_summary(&summary),
+                    measure.strict_of_summary(&summary),
+                    at_worst,
+                ]);
             }
+            let strict = self.strict_value(measure, selection, period);
+            let may_not_end = measure.name() == "outage" && summary.stalled > 0;
+            let at_worst = strict.map(|value| if may_not_end { f64::INFINITY } else { value });
+            Value::of([self.value(measure, selection, period), strict, at_worst])
         };
         let values = query.measures.iter().map(value).collect();
         let disruption = query.with_disruption.then(|| {
             let recovery = period.fault().or(last).map(|fault| self.worst_recovery(selection, fault));
             (self.outage(selection, period.fault()), recovery.unwrap_or(Recovery::Unknown))
         });
-        Reading { summary, values, disruption, load_stopped }
+        let has_untested_fault = self.has_untested_fault(selection, period);
+        Reading { summary, values, disruption, load_stopped, has_untested_fault }
     }
 }

@@ -19,6 +19,12 @@ pub struct Summary {
     pub shed: u64,
     /// Neither answered nor failed yet.
     pub in_flight: u64,
+    /// How long each of those has waited.
+    #[doc(hidden)]
+    pub waits: Histogram,
+    /// Those of them that may well fail: their client is in an outage, or has not been served since a fault that lasts.
+    #[doc(hidden)]
+    pub stalled: u64,
     /// The length of the period.
     pub span: SimDuration,
     /// What happened within the period, for rates.
@@ -47,6 +53,8 @@ impl Summary {
         self.timed_out += other.timed_out;
         self.shed += other.shed;
         self.in_flight += other.in_flight;
+        self.waits.merge(&other.waits);
+        self.stalled += other.stalled;
         self.span = self.span + other.span;
         self.arrivals += other.arrivals;
         self.attempts += other.attempts;
@@ -79,20 +87,42 @@ impl Summary {
         (self.ended() > 0).then(|| self.failed() as f64 / self.ended() as f64)
     }
 
-    /// The mean latency of the answered requests.
+    /// The mean latency of the answered requests, or of them and the waiting ones if that is higher.
     pub fn mean(&self) -> Option<SimDuration> {
-        self.latencies.mean()
+        self.latencies.mean().max(self.with_waits().and_then(|all| all.mean()))
     }
 
-    /// A percentile of the answered requests, by nearest rank. Always show it with the share that failed.
+    /// A percentile in the same way, by nearest rank. Always show it with the share that failed.
     pub fn percentile(&self, quantile: Quantile) -> Option<SimDuration> {
-        self.latencies.at_rank(rank(quantile, self.answered()))
+        let of = |all: &Histogram| all.at_rank(rank(quantile, all.count()));
+        of(&self.latencies).max(self.with_waits().as_ref().and_then(of))
     }
 
     /// The same in seconds, where a failed request is infinitely slow. For thresholds.
     pub fn percentile_with_failures(&self, quantile: Quantile) -> Option<f64> {
-        let latency = self.latencies.at_rank(rank(quantile, self.ended()));
-        (self.ended() > 0).then(|| latency.map_or(f64::INFINITY, seconds))
+        let of = |all: &Histogram| {
+            all.at_rank(rank(quantile, all.count() + self.failed())).map_or(f64::INFINITY, seconds)
+        };
+        (self.ended() > 0).then(|| of(&self.latencies).max(self.with_waits().as_ref().map_or(0.0, of)))
+    }
+
+    /// The latencies, and each waiting request for as long as it has waited. That is only a lower bound, and young
+    /// requests must not improve a result.
+    fn with_waits(&self) -> Option<Histogram> {
+        (self.answered() > 0 && self.waits.count() > 0).then(|| {
+            let mut all = self.latencies.clone();
+            all.merge(&self.waits);
+            all
+        })
+    }
+
+    /// What it becomes if the stalled requests time out.
+    pub(super) fn at_worst(&self) -> Self {
+        if self.stalled == 0 {
+            return self.clone();
+        }
+        let (timed_out, in_flight) = (self.timed_out + self.stalled, self.in_flight - self.stalled);
+        Self { timed_out, in_flight, stalled: 0, waits: Histogram::default(), ..self.clone() }
     }
 
     /// Requests that arrived, per second.

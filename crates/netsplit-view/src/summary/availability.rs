@@ -1,5 +1,6 @@
 //! Does it serve? Puts the verdicts of `netsplit_sim::availability` into words.
 
+use netsplit_checkers::evidence::{Doubt, Evidence, Judgement};
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::measure::{Measurements, Period, Selection};
 use netsplit_scenarios::registry::judge;
@@ -20,10 +21,16 @@ pub(super) fn answer(run: &dyn Run, scenario: &Scenario) -> (Requests, Option<An
     let Some(mut verdict) = headline(&all.streams) else {
         return (requests, without_requests(run, scenario));
     };
+    let evidence = Evidence::Requests {
+        sent: requests.served + requests.failed() + requests.waiting,
+        counted: requests.served,
+    };
+    let judgement =
+        Judgement::unviolated(evidence).unless(has_untested_fault(run, all), Doubt::UntestedFault);
+    if verdict.status == Status::Ok && !judgement.is_pass() {
+        verdict = Finding::new("untested", Status::Untested, say!("No answer since the fault"), "");
+    }
     if run.extension().load.is_empty() && run.early_history().is_none() {
-        if verdict.status == Status::Ok && has_untested_fault(run, all) {
-            verdict = Finding::new("untested", Status::Untested, say!("No answer since the fault"), "");
-        }
         verdict.detail = requests.text();
     } else {
         let whole = || measurements.summary(&Selection::default(), Period::Whole);

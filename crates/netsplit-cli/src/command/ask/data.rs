@@ -20,7 +20,7 @@ pub(super) fn json(answer: &Answer<'_>, out: &mut dyn Write) -> io::Result<()> {
     let asked = answer.cells.iter().zip(&rows).find(|(cell, _)| *cell == question);
     let mut all = asked.map(|(_, row)| row.clone()).unwrap_or_default();
     let requirements = Vec::from_iter(answer.checked.iter().map(|(requirement, checked)| {
-        json!({"require": requirement.to_string(), "met": checked.is_met, "value": number(checked.value)})
+        json!({"require": requirement.to_string(), "met": checked.is_met(), "verdict": checked.judgement.name(), "value": number(checked.value)})
     }));
     all.extend(object(vec![
         ("seeds", report.runs().into()),

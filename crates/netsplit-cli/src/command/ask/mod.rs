@@ -162,7 +162,7 @@ fn conclude(answer: &Answer<'_>, err: &mut dyn Write) -> Result<Exit> {
     if answer.results.has_violation() {
         writeln!(err, "netsplit: a property of the protocol was violated; `netsplit sweep` shows which one")?;
     }
-    let unmet = Vec::from_iter(answer.checked.iter().filter(|(_, checked)| !checked.is_met));
+    let unmet = Vec::from_iter(answer.checked.iter().filter(|(_, checked)| !checked.is_met()));
     for (_, checked) in &unmet {
         writeln!(err, "netsplit: {}", checked.sentence)?;
     }

@@ -9,6 +9,7 @@ use netsplit_scenarios::measure::Recovery;
 use netsplit_sim::time::SimDuration;
 use serde_json::{Value, json};
 
+use super::demands::Judged;
 use crate::columns;
 
 pub(super) struct Output<'a> {
@@ -63,8 +64,8 @@ impl Output<'_> {
         Ok(())
     }
 
-    /// `checked` has each requirement, and why it is not met.
-    pub(super) fn json(&self, checked: &[(&str, Option<String>)]) -> Value {
+    /// `checked` has each requirement with its verdict.
+    pub(super) fn json(&self, checked: &[(&str, Judged)]) -> Value {
         let report = self.report;
         let size = self.size.map(|Verdict { candidate, is_enough, .. }| {
             let settings = Value::from_iter(candidate.settings.iter().cloned());
@@ -84,7 +85,7 @@ impl Output<'_> {
             .iter()
             .map(|it| json!({ "part": it.name, "changes": it.changes, "link": self.link(&it.record) }));
         let requirements =
-            checked.iter().map(|(text, breach)| json!({ "require": text, "met": breach.is_none() }));
+            checked.iter().map(|(text, Judged { judgement, .. })| json!({ "require": text, "met": judgement.is_pass(), "verdict": judgement.name() }));
         json!({
             "rate": self.review.rate(),
             "healthy": report.is_healthy,

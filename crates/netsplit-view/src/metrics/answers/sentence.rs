@@ -38,6 +38,14 @@ impl Answers {
         let latencies = latencies(&found, before.filter(|before| before.summary().answered() > 0));
         match found.unanswered {
             0 => format!("{subject}: {counts}; {latencies}."),
+            _ if found.summary().stalled > 0 => {
+                say!(
+                    "{subject}: {counts}; the answered and waiting ones had {latencies}.",
+                    subject,
+                    counts,
+                    latencies
+                )
+            }
             _ => say!("{subject}: {counts}; the answered ones had {latencies}.", subject, counts, latencies),
         }
     }

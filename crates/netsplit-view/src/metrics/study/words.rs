@@ -70,6 +70,11 @@ pub fn value(measure: Measure, cell: &Cell) -> String {
         Cell::Pending => "…".to_owned(),
         Cell::Invalid(_) => say!("invalid").to_owned(),
         Cell::Measured(estimate) => match estimate.value {
+            Some(value)
+                if estimate.waiting.is_some() && (measure.is_latency() || measure.name() == "failed") =>
+            {
+                ["≥ ", &rounded(value, measure.unit())].concat()
+            }
             Some(value) => rounded(value, measure.unit()),
             None if is_unbounded(measure, estimate) => say!("no answer").to_owned(),
             None => "–".to_owned(),
@@ -144,14 +149,14 @@ fn general_note(grid: &Grid) -> Option<&'static str> {
     let estimates = Vec::from_iter(grid.cells.iter().filter_map(Cell::estimate));
     if estimates.iter().all(|estimate| estimate.failed.is_none()) {
         None
-    } else if estimates.iter().all(|estimate| estimate.strict.is_none()) {
+    } else if estimates.iter().all(|estimate| estimate.strict.or(estimate.value).is_none()) {
         Some(say!(
             "These runs do not have this measure: a recovery needs a fault, and a queue needs a time per request."
         ))
     } else if estimates.iter().any(|estimate| failed(grid.measure, estimate).is_some()) {
-        Some(say!(
-            "Latencies are those of the answered requests. For a limit, a failed request is infinitely slow."
-        ))
+        Some(say!("Latencies leave out failed requests. For a limit, a failed request is infinitely slow."))
+    } else if estimates.iter().any(|estimate| estimate.waiting.is_some()) {
+        Some(say!("For a limit, a request that is stuck at the end counts as failed."))
     } else {
         grid.measure.is_latency().then_some(say!("No request failed."))
     }
