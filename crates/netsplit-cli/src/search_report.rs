@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 use std::io::{self, Write};
 use std::time::Duration;
 
+use netsplit_checkers::evidence::Judgement;
 use netsplit_explore::find::exhaustive::{Ending, Exhaustive};
-use netsplit_explore::find::{Coverage, Finding, Goal, Results, Search};
+use netsplit_explore::find::{Coverage, Finding, Goal, Results, Search, Verdicts};
 use netsplit_sim::encode::Digest;
 use netsplit_view::causality::story::StoryLine;
 use netsplit_view::format;
@@ -18,8 +19,6 @@ pub(crate) struct SearchReport<'a> {
     /// The name of the scenario.
     pub(crate) name: &'a str,
     pub(crate) search: &'a Search,
-    /// The properties, the consistency claim or the goal that every run was checked for.
-    pub(crate) checked: Vec<String>,
     pub(crate) tried: Tried,
     /// The real time that the runs took, without shrinking.
     pub(crate) elapsed: Duration,
@@ -37,6 +36,21 @@ impl Tried {
         match self {
             Self::Runs(results) => results.finding(),
             Self::Schedules(all) => all.finding(),
+        }
+    }
+
+    pub(crate) fn judgement(&self) -> Judgement {
+        match self {
+            Self::Runs(results) if results.finding().is_some() => Judgement::Fail,
+            Self::Runs(results) => results.verdicts().overall(),
+            Self::Schedules(all) => all.judgement(),
+        }
+    }
+
+    fn verdicts(&self) -> Verdicts {
+        match self {
+            Self::Runs(results) => results.verdicts(),
+            Self::Schedules(all) => all.verdicts(),
         }
     }
 
@@ -103,13 +117,30 @@ impl SearchReport<'_> {
 
     fn write_coverage(&self, out: &mut dyn Write) -> io::Result<()> {
         writeln!(out, "{}", self.tried.summary())?;
-        let checked = if self.checked.is_empty() { "nothing".to_owned() } else { self.checked.join(", ") };
-        writeln!(out, "Checked: {checked}.")?;
+        let [checked, untested] = self.claims();
+        writeln!(
+            out,
+            "Checked: {}.",
+            if checked.is_empty() { "nothing".to_owned() } else { checked.join(", ") }
+        )?;
+        if !untested.is_empty() {
+            writeln!(out, "Without evidence: {}.", untested.join(", "))?;
+        }
         let lines = self.tried.coverage().lines_never_run();
         if !lines.is_empty() {
             writeln!(out, "Lines that never ran: {}.", ranges(&lines))?;
         }
         Ok(())
+    }
+
+    /// The names of the claims that were put to the test, and of the others. A finding ends the search for all.
+    fn claims(&self) -> [Vec<String>; 2] {
+        let verdicts = self.tried.verdicts();
+        [true, false].map(|is_tested| {
+            let claims =
+                verdicts.each().filter(|(_, it)| (it.is_pass() || self.shrunk.is_some()) == is_tested);
+            claims.map(|(name, _)| name.to_owned()).collect()
+        })
     }
 
     /// The keys are the same with and without a finding.
@@ -123,13 +154,16 @@ impl SearchReport<'_> {
             Tried::Runs(results) => (results.runs(), results.undecided()),
             Tried::Schedules(_) => (0, 0),
         };
+        let [checked, untested] = self.claims();
         let mut object = json!({
             "found": shrunk.is_some(),
             "runs": runs,
             "undecided": undecided,
             "seconds": self.elapsed.as_secs_f64(),
             "with": self.search.faults(),
-            "checked": self.checked,
+            "checked": checked,
+            "untested": untested,
+            "verdict": self.tried.judgement().name(),
             "never_ran": {
                 "functions": self.tried.coverage().functions_never_run(),
                 "lines": self.tried.coverage().lines_never_run(),

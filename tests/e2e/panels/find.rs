@@ -30,7 +30,7 @@ async fn a_pasted_election_fails_by_itself_is_shared_and_holds_once_it_is_fixed(
         let page = story.open("#scenario=script/new-protocol&t=500000").await;
         page.until("nothing is searched before an edit", "button(/^Test it with faults$/)").await;
         paste(&page, ELECTION).await;
-        page.click("button(/^Fails: show me$/)").await;
+        page.click("button(/^The search found a failing run: show me$/)").await;
         page.until("the story ends in the failure", &format!("/is violated/.test({LAST_LINE}?.textContent)"))
             .await;
         page.until(
@@ -98,7 +98,7 @@ async fn a_paxos_that_forgets_its_promise_fails_and_holds_in_every_schedule_once
         let shows = |pattern| format!("{pattern}.test(document.body.textContent)");
         let page = story.open("#scenario=script/new-protocol&t=500000").await;
         paste(&page, &paxos.replace(r#""promised", "#, "")).await;
-        page.click("button(/^Fails: show me$/)").await;
+        page.click("button(/^The search found a failing run: show me$/)").await;
         page.until("the story gives the cause", &shows("/no longer has [^.]*promised = /")).await;
 
         paste(&page, paxos).await;

@@ -5,14 +5,12 @@ use std::io::Write;
 use std::time::Instant;
 
 use anyhow::{Context, Result, ensure};
-use netsplit_explore::find::exhaustive::{Bounds, Ending, Exhaustive, GivenBounds};
+use netsplit_explore::find::exhaustive::{Bounds, Exhaustive, GivenBounds};
 use netsplit_explore::find::{Finding, Options, Results, Search, Trial};
-use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::link::fingerprint::Fingerprint;
 use netsplit_scenarios::link::{self, Position};
 use netsplit_scenarios::open::open;
 use netsplit_sim::id::Step;
-use netsplit_sim::property::CheckStatus;
 use netsplit_view::explanation::Explanation;
 use netsplit_view::stage::graph::rename;
 
@@ -32,7 +30,6 @@ pub(super) fn find(arguments: &FindArguments, out: &mut dyn Write, err: &mut dyn
     // The expectations were about other runs.
     opened.record.forget_claims();
     let search = Search::new(&opened.record, &options(arguments))?;
-    let checked = checked(arguments, &search, &opened.record)?;
 
     let begun = Instant::now();
     let tried = if arguments.exhaustive {
@@ -49,18 +46,14 @@ pub(super) fn find(arguments: &FindArguments, out: &mut dyn Write, err: &mut dyn
     // A file that cannot be written must not cost the result of a long search, nor a closed pipe the file.
     let saved = save(arguments, shrunk.as_ref());
     let name = report::name(&opened);
-    let report = SearchReport { name, search: &search, checked, tried, elapsed, shrunk };
+    let report = SearchReport { name, search: &search, tried, elapsed, shrunk };
     if arguments.json {
         writeln!(out, "{}", report.json())?;
     } else {
         report.write_to(out)?;
     }
     saved?;
-    Ok(match &report.tried {
-        _ if report.shrunk.is_some() => Exit::Violated,
-        Tried::Schedules(all) if all.ending() != Some(&Ending::Complete) => Exit::NotAsExpected,
-        _ => Exit::Fine,
-    })
+    Ok(Exit::of(report.tried.judgement()))
 }
 
 fn options(arguments: &FindArguments) -> Options {
@@ -69,24 +62,6 @@ fn options(arguments: &FindArguments) -> Options {
     options.with.clone_from(&arguments.with);
     (options.nodes, options.seed) = (arguments.nodes, arguments.seed);
     options
-}
-
-/// The goal that was asked for, or else the protocol's properties and its consistency claim.
-fn checked(arguments: &FindArguments, search: &Search, record: &RunRecord) -> Result<Vec<String>> {
-    let is_default = |want: &str| search.offers().first().is_some_and(|offer| offer.name == want.trim());
-    if let Some(want) = arguments.want.as_deref().filter(|want| !is_default(want)) {
-        return Ok(vec![want.to_owned()]);
-    }
-    let run = open(record)?;
-    let about = run.about();
-    let has_history = !record.scenario.clients.is_empty() && !about.functions.is_empty();
-    let claim = search.tolerance().consistency.filter(|_| has_history);
-    let applicable = (0..)
-        .zip(about.properties)
-        .filter(|(index, _)| run.check_status(*index) != CheckStatus::Inapplicable);
-    let checked = applicable.filter(|(index, _)| !(arguments.exhaustive && run.facts().is_liveness(*index)));
-    let properties = checked.map(|(_, property)| property.name.to_owned());
-    Ok(properties.chain(claim.map(|claim| format!("{} history", claim.name()))).collect())
 }
 
 fn run_all(arguments: &FindArguments, search: &Search) -> Result<Results> {

@@ -1,5 +1,6 @@
 //! Decides whether a run meets a goal, and at which step.
 
+use netsplit_checkers::evidence::Answers;
 use netsplit_checkers::history::History;
 use netsplit_checkers::measures::Stale;
 use netsplit_checkers::search::{Budget, judge_with};
@@ -11,7 +12,7 @@ use netsplit_scenarios::exercise::deadline;
 use netsplit_scenarios::expect::{Tally, missing_now};
 use netsplit_scenarios::faults::whole_faults::is_fault;
 use netsplit_scenarios::registry::blind_spots::check_status;
-use netsplit_scenarios::registry::judge::{history, model, sessions, with_vanished_keys};
+use netsplit_scenarios::registry::judge::{history, model, operation, sessions, with_vanished_keys};
 use netsplit_sim::describe::Violation;
 use netsplit_sim::event::EventKind;
 use netsplit_sim::history::{Moment, OpRow, Outcome};
@@ -21,10 +22,11 @@ use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::say;
 
+use super::claims::Tested;
 use super::goal::Goal;
 use super::observe::{candidates, here, leaders};
 
-/// The time that a system gets to recover from its last fault.
+/// The time that a liveness property gets after the last fault, and the least that clients get.
 pub(super) const RECOVERY: SimDuration = SimDuration::from_secs(5);
 /// A liveness violation counts only if the last fault ended at least this long before. A script's own five
 /// seconds may have begun during the faults, unlike the deadline of an exercise.
@@ -46,6 +48,9 @@ pub(super) struct Judge {
     consistency: Option<Consistency>,
     /// Whether the run's faults and length allow liveness to be judged.
     judges_liveness: bool,
+    /// The time after the last fault in which clients must be served again.
+    recovery: SimDuration,
+    pub(super) tested: Tested,
     /// Whether the checker of the history or a property gave up.
     pub(super) is_undecided: bool,
     tally: Tally,
@@ -54,9 +59,23 @@ pub(super) struct Judge {
 }
 
 impl Judge {
-    pub(super) fn new(goal: Goal, consistency: Option<Consistency>, judges_liveness: bool) -> Self {
+    pub(super) fn new(
+        goal: Goal,
+        consistency: Option<Consistency>,
+        judges_liveness: bool,
+        recovery: SimDuration,
+    ) -> Self {
         let (tally, candidacies) = (Tally::default(), Vec::new());
-        Self { goal, consistency, judges_liveness, is_undecided: false, tally, candidacies }
+        Self {
+            goal,
+            consistency,
+            judges_liveness,
+            recovery,
+            tested: Tested::default(),
+            is_undecided: false,
+            tally,
+            candidacies,
+        }
     }
 
     /// Checks the goals that a single moment can meet.
@@ -83,7 +102,13 @@ impl Judge {
 
     /// Checks the goals that need the whole run.
     pub(super) fn at_end(&mut self, run: &dyn Run, scenario: &Scenario) -> Option<Met> {
-        self.is_undecided |= self.has_unchecked_property(run, scenario);
+        self.tested.runs += 1;
+        self.note_properties(run, scenario);
+        if matches!(self.goal, Goal::StaleRead | Goal::LostWrite | Goal::NoProgress) {
+            self.tested
+                .answers
+                .merge(Answers::of(run.history().iter().map(|row| operation(row, run.step()))));
+        }
         let calm = run.script().iter().rfind(|entry| is_fault(&entry.what)).map_or(SimTime::ZERO, |it| it.at);
         let grace = || if deadline(scenario).is_some() { SimDuration::ZERO } else { GRACE };
         let stalled =
@@ -101,10 +126,10 @@ impl Judge {
             }
             Goal::LostWrite => self.lost_write(run, scenario, calm),
             Goal::NoProgress => {
-                let mut late = since(run, calm + RECOVERY).peekable();
+                let mut late = since(run, calm + self.recovery).peekable();
                 let is_stuck = late.peek().is_some() && !late.any(is_answered);
                 let sentence =
-                    || say!("No client is answered, {wait} after the last fault.", wait = RECOVERY);
+                    || say!("No client is answered, {wait} after the last fault.", wait = self.recovery);
                 is_stuck.then(|| self.met(here(run), sentence()))
             }
             Goal::Expectation(expectation) if !has_time(expectation) => {
@@ -115,15 +140,21 @@ impl Judge {
         }
     }
 
-    fn has_unchecked_property(&self, run: &dyn Run, scenario: &Scenario) -> bool {
-        (0..).zip(run.about().properties).any(|(index, property)| {
+    /// Notes which of the wanted properties the run has tested, and whether one gave up.
+    fn note_properties(&mut self, run: &dyn Run, scenario: &Scenario) {
+        for (index, property) in (0..).zip(run.about().properties) {
+            let is_judged = self.judges_liveness || !run.facts().is_liveness(index);
             let is_wanted = match &self.goal {
-                Goal::Failure => self.judges_liveness || !run.facts().is_liveness(index),
+                Goal::Failure => is_judged,
                 Goal::Property(name) => name == property.name,
                 _ => false,
             };
-            is_wanted && matches!(check_status(run, scenario, index), CheckStatus::NotChecked(_))
-        })
+            match is_wanted.then(|| check_status(run, scenario, index)) {
+                Some(CheckStatus::Checked) if is_judged => self.tested.properties.extend([index]),
+                Some(CheckStatus::NotChecked(_)) => self.is_undecided = true,
+                _ => {}
+            }
+        }
     }
 
     fn met(&self, moment: Moment, sentence: String) -> Met {
@@ -156,11 +187,14 @@ impl Judge {
     fn inconsistency(&mut self, run: &dyn Run, claim: Consistency) -> Option<Met> {
         let sessions = sessions(run);
         let verdict = |by: Moment| Some(judge_with(claim, &history(run, by.step)?, &sessions, BUDGET));
-        let whole = verdict(here(run));
-        self.is_undecided |= matches!(whole, None | Some(Verdict::Unknown(_)));
-        if !matches!(whole, Some(Verdict::Violation(_))) {
-            return None;
+        let whole =
+            history(run, run.step()).map(|whole| (judge_with(claim, &whole, &sessions, BUDGET), whole));
+        match &whole {
+            Some((Verdict::Ok(_), whole)) => self.tested.answers.merge(Answers::of(whole.operations())),
+            Some((Verdict::Violation(_), _)) => {}
+            Some((Verdict::Unknown(_), _)) | None => self.is_undecided = true,
         }
+        whole.as_ref()?.0.witness()?;
         let answers = run.history().iter().filter_map(|row| Some((row.returned.as_ref()?.0, row.client)));
         let mut answers = Vec::from_iter(answers);
         answers.sort_unstable();
@@ -174,7 +208,7 @@ impl Judge {
     /// A protocol that does not report its replicas has lost a write if reads still miss it after recovery.
     fn lost_write(&self, run: &dyn Run, scenario: &Scenario, calm: SimTime) -> Option<Met> {
         let is_lost = if with_vanished_keys(run, run.replicas()).is_empty() {
-            stale_reads(run, &history(run, run.step())?).any(|row| row.invoked.time >= calm + RECOVERY)
+            stale_reads(run, &history(run, run.step())?).any(|row| row.invoked.time >= calm + self.recovery)
         } else {
             self.is_met(run, scenario, &Expectation::Lost { at_least: 1 })
         };

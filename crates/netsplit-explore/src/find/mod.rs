@@ -24,11 +24,12 @@
 //! | choosing each step, without time | `steps/` |
 //! | every schedule within bounds | `exhaustive/` |
 //! | the random plan of a run; when and how it injects faults | `plan.rs`, `action.rs`, `nemesis.rs`, `aim.rs`, `strike.rs` |
-//! | collecting the runs of all workers | `results.rs`, `coverage.rs` |
+//! | collecting the runs of all workers | `results.rs`, `claims.rs`, `coverage.rs` |
 //! | shrinking | `shrink.rs`, `simpler.rs` |
 
 mod action;
 mod aim;
+mod claims;
 mod coverage;
 #[doc(hidden)]
 pub mod exhaustive;
@@ -53,6 +54,8 @@ mod trial;
 #[cfg(test)]
 mod tests;
 
+#[doc(hidden)]
+pub use claims::Verdicts;
 #[doc(hidden)]
 pub use coverage::Coverage;
 pub use finding::Finding;

@@ -15,7 +15,6 @@ use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
 
 use super::aim::Aim;
-use super::judge::RECOVERY;
 use super::observe::role_of;
 use super::plan::Plan;
 use super::random::keyed;
@@ -63,9 +62,12 @@ impl Nemesis {
     /// `scheduled` are the scenario's own requests and orders.
     pub(super) fn new(plan: Plan, record: &RunRecord, scheduled: Vec<Entry>) -> Self {
         let probe = |client| {
-            (plan.to + RECOVERY, Intervention::Request { client, operation: Operation::read(0), via: None })
+            Some((
+                plan.probes_at?,
+                Intervention::Request { client, operation: Operation::read(0), via: None },
+            ))
         };
-        let probes = Vec::from_iter(record.scenario.topology().clients().filter(|_| plan.probes).map(probe));
+        let probes = Vec::from_iter(record.scenario.topology().clients().filter_map(probe));
         let (agenda, occurrences) = (BTreeMap::new(), BTreeMap::new());
         let mut nemesis =
             Self { striker: Striker::new(record), plan, agenda, added: 0, occurrences, seen: None };

@@ -31,8 +31,8 @@ pub(super) struct Plan {
     pub(super) to: SimTime,
     pub(super) until: SimTime,
     pub(super) judges_liveness: bool,
-    /// Whether every client reads once after the recovery.
-    pub(super) probes: bool,
+    /// When every client reads once, after the recovery.
+    pub(super) probes_at: Option<SimTime>,
     /// The faults that the model allows, which the tactics can combine.
     pub(super) allowed: FaultTypes,
     /// How many servers may crash for good.
@@ -90,7 +90,10 @@ impl Plan {
         let window = if is_succession { longest } else { draw.log_uniform(timeouts(1), longest) };
         let to = if is_first { end } else { from + window };
         let probes = matches!(goal, Goal::NoProgress | Goal::LostWrite);
-        let tail = if probes || is_first && for_liveness.is_some() {
+        let tail = if probes {
+            // A slow protocol also takes longer to answer.
+            search.recovery + LAST_LOOK + SimDuration((search.recovery.0 - RECOVERY.0) / 2)
+        } else if is_first && for_liveness.is_some() {
             RECOVERY + LAST_LOOK
         } else if for_liveness.is_some() {
             time_to_recover(search, to)
@@ -149,7 +152,7 @@ impl Plan {
             most_crashed: most_crashed(search, servers),
             servers,
             from,
-            probes,
+            probes_at: probes.then(|| if is_first { SimTime::ZERO } else { to } + search.recovery),
             allowed,
             draw,
         }
@@ -177,7 +180,7 @@ impl Plan {
             tactics: tactics.collect(),
             from: SimTime::ZERO,
             until: to + if judges_liveness { time_to_recover(search, to) } else { timeouts(3) },
-            probes: false,
+            probes_at: None,
             most_crashed: most_crashed(search, servers),
             seed,
             servers,

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use netsplit_scenarios::faults::types::labels;
 use netsplit_words::{grouped, say};
 
+use super::claims::{Claim, Tested, Verdicts};
 use super::coverage::Coverage;
 use super::finding::Finding;
 use super::search::{FindError, Search};
@@ -25,6 +26,8 @@ pub struct Results {
     early: BTreeMap<u64, Outcome>,
     finding: Option<Finding>,
     coverage: Coverage,
+    claims: Vec<Claim>,
+    tested: Tested,
     faults: String,
     gives_orders: bool,
 }
@@ -41,6 +44,8 @@ impl Results {
             early: BTreeMap::new(),
             finding: None,
             coverage: Coverage::of(search),
+            claims: search.claims.clone(),
+            tested: Tested::default(),
             faults: labels(&search.faults),
             gives_orders: search.tolerance.expects_orders,
         }
@@ -74,6 +79,7 @@ impl Results {
             self.counted += 1;
             self.undecided += u64::from(outcome.is_undecided);
             self.coverage.add(outcome.lines);
+            self.tested.merge(outcome.tested);
             self.finding = outcome.finding;
         }
     }
@@ -119,6 +125,12 @@ impl Results {
         &self.coverage
     }
 
+    /// What the runs have shown, unless there is a finding.
+    #[doc(hidden)]
+    pub fn verdicts(&self) -> Verdicts {
+        Verdicts::of(&self.claims, &self.tested)
+    }
+
     /// Says what a search without a finding has tried, and what it has not.
     pub fn summary(&self) -> String {
         let (runs, faults, undecided) = (grouped(self.counted), &self.faults, self.undecided);
@@ -127,6 +139,7 @@ impl Results {
         } else {
             say!("Nothing found in {runs, plural, one {# run} other {# runs}} with {faults}.", runs, faults)
         }];
+        sentences.splice(..0, self.verdicts().sentence());
         if self.gives_orders {
             sentences.push(say!("The search also gave an operator's orders.").to_owned());
         }

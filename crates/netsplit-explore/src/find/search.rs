@@ -20,8 +20,10 @@ use netsplit_words::say;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
+use super::claims::Claim;
 use super::finding::Finding;
 use super::goal::{Goal, Liveness, Offer, offers};
+use super::judge::{Judge, RECOVERY};
 use super::observe::visible_timers;
 use super::steps::untimed;
 
@@ -29,6 +31,11 @@ use super::steps::untimed;
 const SMALL_CLUSTER: u16 = 3;
 /// The number of steps without faults in which the protocol's timers are measured.
 const SURVEYED_STEPS: u32 = 100;
+/// The bounds of the unit for the durations of faults.
+const TIMEOUT: [SimDuration; 2] = [SimDuration::from_millis(100), SimDuration::from_secs(3)];
+/// An election may take several rounds, and a client needs a few more timeouts to find its winner.
+const TIMEOUTS_TO_RECOVER: u64 = 10;
+const LONGEST_RECOVERY: SimDuration = SimDuration::from_secs(600);
 /// The walks of one run take as many steps as a run without faults does in this many timeouts, within these bounds.
 const WALK_TIMEOUTS: u64 = 60;
 const WALK_STEPS: [u64; 2] = [200, 4_000];
@@ -84,6 +91,7 @@ pub struct Search {
     /// The scenario without its faults.
     pub(super) base: RunRecord,
     pub(super) goal: Goal,
+    pub(super) claims: Vec<Claim>,
     pub(super) liveness: Liveness,
     pub(super) tolerance: Tolerance,
     /// The faults that runs may have.
@@ -93,6 +101,8 @@ pub struct Search {
     pub(super) fewest_servers: u16,
     /// The longest timeout of a server, which is the unit for the durations of faults.
     pub(super) timeout: SimDuration,
+    /// The time after the last fault in which clients must be served again.
+    pub(super) recovery: SimDuration,
     /// How much longer a run goes on, so that the parts of a map repeat what a fault has interrupted.
     pub(super) retry_wait: SimDuration,
     /// What the clients of an untimed run can ask for.
@@ -143,7 +153,10 @@ impl Search {
             && !has_replicas_by_region(&base)
             && !tolerance.is_byzantine
             && runs_on(&base, SMALL_CLUSTER);
-        let timeout = longest_timeout(&mut *run);
+        let claims =
+            Claim::all(&*run, &goal, options.want.as_deref().unwrap_or_default(), tolerance.consistency);
+        let longest = longest_timeout(&mut *run);
+        let timeout = longest.clamp(TIMEOUT[0], TIMEOUT[1]);
         let walk_steps = run.step().0 * WALK_TIMEOUTS * timeout.0 / run.now().0.max(1);
         let mut operations = untimed::operations(&base);
         // No workload makes one.
@@ -158,6 +171,8 @@ impl Search {
         Ok(Self {
             fewest_servers: base.scenario.nodes.min(if can_shrink { SMALL_CLUSTER } else { u16::MAX }),
             timeout,
+            recovery: RECOVERY.max(SimDuration(TIMEOUTS_TO_RECOVER * longest.0)).min(LONGEST_RECOVERY),
+            claims,
             operations,
             has_leaders: run.facts().has_leaders(),
             has_outages: deadline.is_some()
@@ -194,6 +209,11 @@ impl Search {
     /// The types of fault that the search injects.
     pub fn faults(&self) -> &FaultTypes {
         &self.faults
+    }
+
+    /// A judge for one of its runs.
+    pub(super) fn judge(&self, goal: &Goal, judges_liveness: bool) -> Judge {
+        Judge::new(goal.clone(), self.tolerance.consistency, judges_liveness, self.recovery)
     }
 
     /// Why the order of events cannot be chosen freely in this search; `None` if it can.
@@ -280,6 +300,5 @@ fn longest_timeout(run: &mut dyn Run) -> SimDuration {
             break;
         }
     }
-    let ms = SimDuration::from_millis;
-    longest.unwrap_or(ms(300)).clamp(ms(100), ms(3_000))
+    longest.unwrap_or(SimDuration::from_millis(300))
 }

@@ -13,7 +13,6 @@ use netsplit_sim::time::SimTime;
 use std::ops::Range;
 
 use super::finding::Finding;
-use super::judge::Judge;
 use super::plan::Plan;
 use super::scheduler::{Method, Scheduler};
 use super::search::Search;
@@ -98,7 +97,7 @@ impl Shrink {
         }
         let Finding { run, goal, .. } = &self.best;
         if let Some(edit) = self.edits.get(self.next) {
-            let judge = Judge::new(goal.clone(), None, true);
+            let judge = self.search.judge(goal, true);
             // An edit may make the scenario invalid, as when a quorum exceeds the remaining servers.
             let (record, scheduler) = edit.applied_to(&self.best, &self.search);
             self.candidate = Trial::new(*run, record, judge, scheduler, false).ok();

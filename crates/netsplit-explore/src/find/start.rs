@@ -12,7 +12,6 @@ use netsplit_sim::workload::Workload;
 use super::action::Action;
 use super::finding::Finding;
 use super::goal::Goal;
-use super::judge::Judge;
 use super::nemesis::Nemesis;
 use super::plan::Plan;
 use super::random::{Choose, keyed};
@@ -46,7 +45,7 @@ impl Search {
         let mut record =
             untimed::record(&self.base, servers, if self.operations.is_empty() { 0 } else { WALK_CLIENTS });
         record.scenario.seed = draw.below(1_000_000);
-        let judge = Judge::new(self.goal.clone(), self.tolerance.consistency, false);
+        let judge = self.judge(&self.goal, false);
         Ok(Trial::new(number, record, judge, Scheduler::walks(self, servers, draw), traces)?)
     }
 
@@ -73,7 +72,7 @@ impl Search {
         let (initial, later) =
             record.script.into_iter().partition(|entry| entry.initial_condition().is_some());
         record.script = initial;
-        let judge = Judge::new(goal.clone(), self.tolerance.consistency, plan.judges_liveness);
+        let judge = self.judge(goal, plan.judges_liveness);
         let nemesis = Nemesis::new(plan, &record, later);
         Ok(Trial::new(number, record, judge, Scheduler::Nemesis(Box::new(nemesis)), traces)?)
     }
@@ -82,7 +81,7 @@ impl Search {
     pub fn replay(&self, record: RunRecord) -> Result<Trial, FindError> {
         let is_within = |faults: &FaultTypes| fault_types(&record.scheduled()).is_subset(faults);
         let judges_liveness = self.faults_for_liveness.as_ref().is_some_and(is_within);
-        let judge = Judge::new(self.goal.clone(), self.tolerance.consistency, judges_liveness);
+        let judge = self.judge(&self.goal, judges_liveness);
         Ok(Trial::new(0, record, judge, Scheduler::Timed, false)?)
     }
 
@@ -99,7 +98,7 @@ impl Search {
         record.scenario.set_extension(&extension);
         (record.scenario.title, record.scenario.rollouts) = (now.title.clone(), now.rollouts.clone());
         // Shrinking may have removed the end of a fault, after which no progress is owed.
-        let judge = Judge::new(self.goal.clone(), self.tolerance.consistency, false);
+        let judge = self.judge(&self.goal, false);
         let trial = if earlier.goal.is_liveness(&self.liveness) {
             self.replay(record).ok()
         } else {

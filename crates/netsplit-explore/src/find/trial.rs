@@ -13,6 +13,7 @@ use netsplit_sim::run::Run;
 use netsplit_words::say;
 use serde::{Deserialize, Serialize};
 
+use super::claims::Tested;
 use super::finding::Finding;
 use super::goal::Goal;
 use super::judge::{Judge, Met};
@@ -48,6 +49,8 @@ pub struct Outcome {
     pub is_undecided: bool,
     /// The lines of the script that ran.
     pub lines: BTreeSet<usize>,
+    #[serde(default)]
+    pub(super) tested: Tested,
 }
 
 /// How a slice of a run ended.
@@ -145,7 +148,13 @@ impl Trial {
             }
         });
         let lines = self.lines.clone().unwrap_or_default();
-        Outcome { run: self.number, finding, is_undecided: self.judge.is_undecided, lines }
+        Outcome {
+            run: self.number,
+            finding,
+            is_undecided: self.judge.is_undecided,
+            lines,
+            tested: self.judge.tested.clone(),
+        }
     }
 }
 

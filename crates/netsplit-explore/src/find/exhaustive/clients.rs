@@ -3,6 +3,7 @@
 //! A request reaches its server at once, and an answer its client. That makes every operation as short as it can
 //! be, which is the hardest case for linearizability.
 
+use netsplit_checkers::evidence::Answers;
 use netsplit_checkers::history::History;
 use netsplit_checkers::search::judge_with;
 use netsplit_checkers::session::Sessions;
@@ -66,7 +67,7 @@ impl Clients {
         }
     }
 
-    pub(super) fn verdict(&self, claim: Consistency) -> Verdict {
+    pub(super) fn verdict(&self, claim: Consistency) -> (Verdict, Answers) {
         let moment = |tick: usize| Moment { step: Step(0), time: SimTime(tick as u64) };
         let rows = self.0.iter().enumerate().map(|(position, call)| OpRow {
             process: ProcessId(call.client.index().into()),
@@ -77,11 +78,7 @@ impl Clients {
             returned: call.answer.clone().map(|(requests, outcome)| (moment(2 * requests), outcome)),
         });
         let history = History::new(rows.map(|row| judge::operation(&row, Step(0))).collect());
-        judge_with(
-            claim,
-            &history.expect("a client that waits makes no request"),
-            &Sessions::default(),
-            BUDGET,
-        )
+        let history = history.expect("a client that waits makes no request");
+        (judge_with(claim, &history, &Sessions::default(), BUDGET), Answers::of(history.operations()))
     }
 }

@@ -21,6 +21,7 @@ mod system;
 
 use std::collections::BTreeSet;
 
+use netsplit_checkers::evidence::{Doubt, Judgement};
 use netsplit_sim::id::TimerName;
 use netsplit_words::{grouped, say};
 
@@ -28,6 +29,7 @@ pub use self::bounds::{Bounds, GivenBounds};
 pub use self::pass::Ending;
 use self::pass::Pass;
 use self::plan::Planned;
+use super::claims::{Needs, Tested, Verdicts};
 use super::coverage::Coverage;
 use super::{FaultType, FindError, Finding, Search};
 
@@ -49,6 +51,8 @@ pub struct Exhaustive {
     running: BTreeSet<TimerName>,
     fired: BTreeSet<TimerName>,
     coverage: Coverage,
+    /// What the complete passes have put to the test.
+    tested: Tested,
     ending: Option<Ending>,
 }
 
@@ -68,6 +72,7 @@ impl Exhaustive {
             running: BTreeSet::new(),
             fired: BTreeSet::new(),
             coverage: Coverage::of(search),
+            tested: Tested::default(),
             ending: None,
         })
     }
@@ -107,6 +112,16 @@ impl Exhaustive {
 
     fn after_complete_pass(&mut self) -> Result<Option<Ending>, FindError> {
         self.covered.push(self.pass.bounds);
+        let safety = self
+            .search
+            .claims
+            .iter()
+            .filter_map(|it| if let Needs::Safety(index) = it.needs { Some(index) } else { None });
+        self.tested.merge(Tested {
+            runs: 1,
+            answers: self.pass.system.answers,
+            properties: safety.collect(),
+        });
         self.running.extend(&self.pass.system.cache.running_timers);
         self.fired.extend(&self.pass.system.cache.fired_timers);
         if self.planned.is_empty() && self.unfired_timer().is_some() {
@@ -148,8 +163,27 @@ impl Exhaustive {
         } else if given.restarts.is_none() && search.faults.contains(&FaultType::DiskLoss) {
             Some(say!("Inconclusive: this search loses no disk. Use the ordinary search, or set the bound on restarts.").to_owned())
         } else {
-            None
+            self.verdicts().sentence()
         })
+    }
+
+    /// What the complete passes have shown. Liveness is not checked, nor a history if the user has ruled out requests.
+    pub fn verdicts(&self) -> Verdicts {
+        let is_only_claim = self.search.claims.len() == 1;
+        let claims = self.search.claims.iter().filter(|claim| match claim.needs {
+            Needs::Liveness(_) => false,
+            Needs::History => self.given.requests != Some(0) || is_only_claim,
+            _ => true,
+        });
+        Verdicts::of(claims, &self.tested)
+    }
+
+    /// The verdict on the search as a whole.
+    pub fn judgement(&self) -> Judgement {
+        match &self.ending {
+            Some(Ending::Found(_)) => Judgement::Fail,
+            ending => self.verdicts().overall().unless(*ending != Some(Ending::Complete), Doubt::Unfinished),
+        }
     }
 
     /// `None` while the search goes on.

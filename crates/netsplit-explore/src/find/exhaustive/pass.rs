@@ -21,7 +21,6 @@ use super::state::State;
 use super::system::System;
 use crate::find::coverage::Coverage;
 use crate::find::goal::Goal;
-use crate::find::judge::Judge;
 use crate::find::scheduler::Scheduler;
 use crate::find::steps::untimed;
 use crate::find::{FindError, Finding, Search, Trial};
@@ -175,7 +174,7 @@ impl Pass {
 
     fn start_replay(&mut self, path: &[u32]) -> Result<Trial, FindError> {
         let steps = path::steps(&mut self.system, self.bounds, path);
-        let judge = Judge::new(self.search.goal.clone(), self.search.tolerance.consistency, false);
+        let judge = self.search.judge(&self.search.goal, false);
         Ok(Trial::new(0, self.record.clone(), judge, Scheduler::steps(steps), false)?)
     }
 

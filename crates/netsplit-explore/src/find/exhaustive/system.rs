@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use netsplit_checkers::evidence::Answers;
 use netsplit_checkers::verdict::{Consistency, Verdict};
 use netsplit_sim::history::Operation;
 use netsplit_sim::id::{NodeId, TimerName};
@@ -46,6 +47,8 @@ pub(super) struct System {
     verdicts: FxHashMap<u32, bool>,
     /// Whether a property or the checker of the history has given up.
     pub(super) is_undecided: bool,
+    /// The operations of the histories that have been checked.
+    pub(super) answers: Answers,
 }
 
 impl System {
@@ -63,8 +66,8 @@ impl System {
             messages: Interner::new(),
             clients: Interner::new(),
             verdicts: FxHashMap::default(),
-
             is_undecided: false,
+            answers: Answers::default(),
         }
     }
 
@@ -244,7 +247,8 @@ impl System {
     fn is_inconsistent(&mut self, clients: u32) -> bool {
         let Some(claim) = self.claim else { return false };
         *self.verdicts.entry(clients).or_insert_with(|| {
-            let verdict = self.clients[clients].verdict(claim);
+            let (verdict, answers) = self.clients[clients].verdict(claim);
+            self.answers.merge(answers);
             self.is_undecided |= matches!(verdict, Verdict::Unknown(_));
             matches!(verdict, Verdict::Violation(_))
         })

@@ -146,7 +146,7 @@ fn pending(words: &str) -> Html {
 fn fails(onclick: Callback<MouseEvent>) -> Html {
     let result = html! {
         <button type="button" class="verdict is-bad" {onclick}>
-            <i aria-hidden="true"></i><span>{ say!("Fails: show me") }</span>
+            <i aria-hidden="true"></i><span>{ say!("The search found a failing run: show me") }</span>
         </button>
     };
     line(Html::default(), result)
@@ -160,12 +160,14 @@ fn held(model: &Model, runs: &Runs) -> CodeVerdict {
     } else {
         say!("Held in {count, plural, one {# run} other {# runs}} with faults", count)
     };
-    let verdict = if results.is_over() {
+    let has_enough = results.is_over() || results.runs() >= RUNS_BEFORE_MARKS;
+    let verdict = if let Some(doubt) = results.verdicts().sentence().filter(|_| has_enough) {
+        line(Html::default(), chip("is-waiting", &doubt, None))
+    } else if results.is_over() {
         line(Html::default(), chip("is-good", &words, Some(results.summary())))
     } else {
         line(chip("is-waiting", &say!("{words} so far", words), None), Html::default())
     };
-    let has_enough = results.is_over() || results.runs() >= RUNS_BEFORE_MARKS;
     let lines_never_run = if has_enough { results.lines_never_run() } else { BTreeSet::new() };
     let view = html! { <>{ verdict }{ caveats(model, runs, &lines_never_run) }</> };
     CodeVerdict { view, lines_never_run }
