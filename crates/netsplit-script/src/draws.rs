@@ -1,8 +1,24 @@
-//! What a script uses its random draws for.
+//! What a script uses its random draws for, and how a search chooses them.
 
 use rhai::{AST, Expr, FnCallExpr};
 
 use crate::syntax::{self, Site};
+
+/// The draws of one handler call.
+pub(crate) struct Choices {
+    /// The values of the first ones.
+    pub(crate) given: Vec<u64>,
+    /// The span and the value of each so far.
+    pub(crate) made: Vec<(u64, u64)>,
+}
+
+impl Choices {
+    pub(crate) fn next(&mut self, span: u64, by_seed: u64) -> u64 {
+        let value = self.given.get(self.made.len()).copied().filter(|value| *value < span).unwrap_or(by_seed);
+        self.made.push((span, value));
+        value
+    }
+}
 
 /// `Fn` can name any function.
 const DRAWING: [&str; 4] = ["random", "any", "shuffle", "Fn"];

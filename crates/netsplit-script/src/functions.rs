@@ -13,6 +13,7 @@ use netsplit_words::say;
 use rhai::{Array, Dynamic, Engine, INT, ImmutableString, Map};
 
 use crate::data::Data;
+use crate::draws::Choices;
 use crate::meter::{self, Meter, RhaiResult};
 use crate::names::Names;
 use crate::property::{Finding, Scene};
@@ -28,6 +29,8 @@ pub(crate) struct Running {
     pub(crate) turn: Option<Turn>,
     pub(crate) effects: Vec<Effect>,
     pub(crate) drew: bool,
+    /// Set while a search chooses the draws.
+    pub(crate) choices: Option<Choices>,
     /// What the handler has printed, as arguments for `{text}`.
     pub(crate) printed: Vec<u64>,
     /// What the running property can see.
@@ -84,6 +87,12 @@ pub fn index_of(number: INT) -> Option<u16> {
 impl Running {
     fn turn(&mut self) -> RhaiResult<&mut Turn> {
         self.turn.as_mut().ok_or_else(|| say!("this can only be used in a handler").into())
+    }
+
+    /// A random number below `span`.
+    fn draw(&mut self, span: u64) -> RhaiResult<u64> {
+        let value = self.turn()?.draw.below(span);
+        Ok(self.choices.as_mut().map_or(value, |choices| choices.next(span, value)))
     }
 
     fn server(&mut self, number: INT) -> RhaiResult<NodeId> {
@@ -213,7 +222,7 @@ fn chance(engine: &mut Engine, running: &Shared, meter: &Rc<Meter>) {
         running.drew = true;
         for last in (0..list.len()).rev() {
             meter.charge(2 + meter.weigh(&list[last])?)?;
-            list.swap(last, running.turn()?.draw.below(last as u64 + 1) as usize);
+            list.swap(last, running.draw(last as u64 + 1)? as usize);
         }
         Ok(list.clone())
     });
@@ -224,7 +233,7 @@ fn chance(engine: &mut Engine, running: &Shared, meter: &Rc<Meter>) {
             return Err(say!("{high} is less than {low}", high, low).into());
         };
         running.drew = true;
-        Ok(low + running.turn()?.draw.below(span as u64 + 1) as INT)
+        Ok(low + running.draw(span as u64 + 1)? as INT)
     });
     let shared = Rc::clone(running);
     engine.register_fn("any", move |list: Array| -> RhaiResult<Dynamic> {
@@ -233,7 +242,7 @@ fn chance(engine: &mut Engine, running: &Shared, meter: &Rc<Meter>) {
         }
         let mut running = shared.borrow_mut();
         running.drew = true;
-        let place = running.turn()?.draw.below(list.len() as u64) as usize;
+        let place = running.draw(list.len() as u64)? as usize;
         Ok(list[place].clone())
     });
 }

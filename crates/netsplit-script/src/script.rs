@@ -21,6 +21,7 @@ use self::observing::Observer;
 use crate::calls::CallGraph;
 use crate::contract::Contract;
 use crate::data::Data;
+use crate::draws::Choices;
 use crate::functions::{self, Running, number_of};
 use crate::instrument::{self, Markers};
 use crate::interpreter::Interpreter;
@@ -225,6 +226,14 @@ impl Script {
     #[doc(hidden)]
     pub fn draws_only_durations(&self) -> bool {
         crate::draws::are_only_durations(&self.ast)
+    }
+
+    /// Runs a handler whose first draws have these values. Also returns the span and the value of each of its draws.
+    #[doc(hidden)]
+    pub fn with_draws<T>(&self, given: Vec<u64>, handler: impl FnOnce() -> T) -> (T, Vec<(u64, u64)>) {
+        self.running.borrow_mut().choices = Some(Choices { given, made: Vec::new() });
+        let result = handler();
+        (result, self.running.borrow_mut().choices.take().map(|choices| choices.made).unwrap_or_default())
     }
 
     /// Whether the script has a handler for a boot with an empty disk.

@@ -7,7 +7,7 @@
 //! | all states within one set of bounds | `pass.rs` |
 //! | states and moves | `state.rs`, `system.rs`, `clients.rs`, `cache.rs` |
 //! | messages that no longer matter | `stale.rs` |
-//! | from a path to a run | `path.rs` |
+//! | from a path to a run | `path.rs`, `seed.rs` |
 
 mod bounds;
 mod cache;
@@ -15,6 +15,7 @@ mod clients;
 mod pass;
 mod path;
 mod plan;
+mod seed;
 mod stale;
 mod state;
 mod system;
@@ -23,6 +24,7 @@ use std::collections::BTreeSet;
 
 use netsplit_checkers::evidence::{Doubt, Judgement};
 use netsplit_sim::id::TimerName;
+use netsplit_sim::transitions::{DrawCoverage, SMALL_SPAN};
 use netsplit_words::{grouped, say};
 
 pub use self::bounds::{Bounds, GivenBounds};
@@ -53,6 +55,8 @@ pub struct Exhaustive {
     coverage: Coverage,
     /// What the complete passes have put to the test.
     tested: Tested,
+    /// How the passes before the current one have explored draws.
+    earlier_draws: DrawCoverage,
     ending: Option<Ending>,
 }
 
@@ -73,6 +77,7 @@ impl Exhaustive {
             fired: BTreeSet::new(),
             coverage: Coverage::of(search),
             tested: Tested::default(),
+            earlier_draws: DrawCoverage::default(),
             ending: None,
         })
     }
@@ -87,6 +92,17 @@ impl Exhaustive {
     pub fn without_reductions(mut self) -> Self {
         self.pass.system.reduces = false;
         self
+    }
+
+    /// Lets the draws of the first pass take only the values that the seed gives.
+    pub(crate) fn with_fixed_draws(mut self) -> Self {
+        self.pass.system.cache.protocol.fix_draws();
+        self
+    }
+
+    /// How random draws have been explored.
+    pub(crate) fn draws(&self) -> DrawCoverage {
+        self.earlier_draws.max(self.pass.system.cache.protocol.draw_coverage())
     }
 
     /// Works for about as long as this many steps of a run take.
@@ -138,6 +154,7 @@ impl Exhaustive {
         let Some(Planned { bounds, megabytes, fallback }) = self.planned.pop() else {
             return Ok(Some(self.left_out()?.map_or(Ending::Complete, Ending::LeftOut)));
         };
+        self.earlier_draws = self.draws();
         (self.pass, self.fallback) =
             (Pass::new(&self.search, bounds, megabytes.min(self.megabytes))?, fallback);
         Ok(None)
@@ -162,6 +179,8 @@ impl Exhaustive {
             Some(say!("Inconclusive: no client makes a request. Add a client, or set the bound on requests to 0.").to_owned())
         } else if given.restarts.is_none() && search.faults.contains(&FaultType::DiskLoss) {
             Some(say!("Inconclusive: this search loses no disk. Use the ordinary search, or set the bound on restarts.").to_owned())
+        } else if self.draws() == DrawCoverage::Incomplete {
+            Some(say!("Inconclusive: a handler makes too many random draws to try every combination. Use the ordinary search.").to_owned())
         } else {
             self.verdicts().sentence()
         })
@@ -261,7 +280,16 @@ impl Exhaustive {
                 "No violation of safety in any schedule with {bounds} ({states, plural, one {# state} other {# states}}).",
                 bounds, states = grouped(self.states()))));
         }
-        sentences.push(say!("No server stayed down or lost a write, random draws were fixed, and liveness was not checked.").to_owned());
+        sentences
+            .push(say!("No server stayed down or lost a write, and liveness was not checked.").to_owned());
+        sentences.extend(match self.draws() {
+            DrawCoverage::EveryValue => Some(say!("Random draws took every value.").to_owned()),
+            DrawCoverage::Ends => Some(say!(
+                "Random draws with up to {most} values took each; larger ones took both ends and one random value.",
+                most = SMALL_SPAN
+            )),
+            DrawCoverage::Irrelevant | DrawCoverage::Incomplete => None,
+        });
         sentences.extend(self.coverage.sentence());
         sentences.join(" ")
     }
@@ -278,6 +306,11 @@ impl Exhaustive {
             Some(Ending::NotReplayed) => say!(
                 "Inconclusive: a schedule failed, but its replay does not meet the goal. The script may have \
                  an error that the goal does not cover."
+            )
+            .to_owned(),
+            Some(Ending::NeedsDraws) => say!(
+                "Inconclusive: a schedule fails, but it needs random draws that are too unlikely to find a seed for. \
+                 Make their ranges smaller to see it."
             )
             .to_owned(),
             Some(Ending::NeedsTime) => say!(

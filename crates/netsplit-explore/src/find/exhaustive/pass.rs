@@ -17,12 +17,13 @@ use rustc_hash::FxHashSet;
 
 use super::bounds::{Bounds, keys};
 use super::path;
+use super::seed::SeedSearch;
 use super::state::State;
-use super::system::System;
+use super::system::{Successor, System};
 use crate::find::coverage::Coverage;
 use crate::find::goal::Goal;
 use crate::find::scheduler::Scheduler;
-use crate::find::steps::untimed;
+use crate::find::steps::{Choice, Label, untimed};
 use crate::find::{FindError, Finding, Search, Trial};
 
 /// The fingerprints are spread over this many sets, since one set would stall the page while it grows.
@@ -31,6 +32,8 @@ const SHARDS: u64 = 256;
 const STATE_BYTES: u64 = 32;
 /// A call of the script takes about as long as this many moves without one.
 const MOVES_PER_CALL: u64 = 100;
+
+const NO_STATE: u32 = u32::MAX;
 
 /// How an exhaustive search has ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -45,6 +48,8 @@ pub enum Ending {
     Undecided,
     /// A schedule seemed to meet the goal, but its run does not.
     NotReplayed,
+    /// A schedule meets the goal with draws that are too unlikely to find a seed for.
+    NeedsDraws,
     /// A schedule meets the goal with timers that fire at any moment, which the script does not claim to tolerate.
     NeedsTime,
     /// The bounds that the search chose leave out something that the script uses, as this sentence says.
@@ -59,13 +64,23 @@ pub(super) struct Pass {
     pub(super) system: System,
     pub(super) has_caches: bool,
     seen: Vec<FxHashSet<Digest>>,
-    /// For each state in the order of discovery: the state before it, and the position of the move among its moves.
+    /// For each state in the order of discovery: the state before it, and its position among the successors of that.
+    /// A first state has [`NO_STATE`] and its number.
     origins: Vec<(u32, u32)>,
     /// The states that have not been expanded yet.
     queue: VecDeque<u32>,
     expanded: u32,
-    replay: Option<Trial>,
+    /// The number of first states so far. They differ in the draws of the boots.
+    booted: u32,
+    replay: Option<Replay>,
     pub(super) ending: Option<Ending>,
+}
+
+/// The way from a violation to its run.
+enum Replay {
+    Seeking(SeedSearch, Vec<(Label, Choice)>),
+    /// With the ending if the run does not meet the goal.
+    Running(Box<Trial>, Ending),
 }
 
 impl Pass {
@@ -83,6 +98,7 @@ impl Pass {
             origins: Vec::new(),
             queue: VecDeque::new(),
             expanded: 0,
+            booted: 0,
             replay: None,
             ending: None,
         })
@@ -93,14 +109,31 @@ impl Pass {
         if self.ending.is_some() {
             return Ok(());
         }
-        if let Some(replay) = &mut self.replay {
-            let finding = replay.advance(steps).map(|outcome| outcome.finding.map(Box::new));
-            self.ending = finding.map(|finding| finding.map_or(Ending::NotReplayed, Ending::Found));
-        } else {
-            let mut lines = BTreeSet::new();
-            let violation = code::trace(&mut lines, || self.explore(steps.into()));
-            coverage.add(lines);
-            self.replay = violation.map(|path| self.start_replay(&path)).transpose()?;
+        match &mut self.replay {
+            Some(Replay::Seeking(seeds, schedule)) => {
+                if let Some(seed) = seeds.advance(steps) {
+                    let otherwise = if seeds.is_partial { Ending::NeedsDraws } else { Ending::NotReplayed };
+                    let (mut record, scheduler) =
+                        (self.record.clone(), Scheduler::steps(std::mem::take(schedule)));
+                    record.scenario.seed = seed;
+                    let trial =
+                        Trial::new(0, record, self.search.judge(&self.search.goal, false), scheduler, false)?;
+                    self.replay = Some(Replay::Running(trial.into(), otherwise));
+                }
+            }
+            Some(Replay::Running(trial, otherwise)) => {
+                let finding = trial.advance(steps).map(|outcome| outcome.finding.map(Box::new));
+                self.ending = finding.map(|finding| finding.map_or(otherwise.clone(), Ending::Found));
+            }
+            None => {
+                let mut lines = BTreeSet::new();
+                let violation = code::trace(&mut lines, || self.explore(steps.into()));
+                coverage.add(lines);
+                self.replay = violation.map(|path| {
+                    let (schedule, draws) = path::steps(&mut self.system, self.bounds, &path);
+                    Replay::Seeking(SeedSearch::new(draws, self.record.scenario.seed), schedule)
+                });
+            }
         }
         Ok(())
     }
@@ -108,37 +141,35 @@ impl Pass {
     /// Returns the path to a violation, if it meets one.
     fn explore(&mut self, calls: u64) -> Option<Vec<u32>> {
         let (last_call, mut moves) = (self.system.cache.misses + calls, 0);
-        'states: while self.ending.is_none() && self.system.cache.misses + moves / MOVES_PER_CALL < last_call
-        {
-            if self.origins.is_empty() {
-                let Some((first, _)) = self.system.boot(self.bounds) else { return Some(Vec::new()) };
-                self.discover(&first, 0);
-                if self.starts_over() {
-                    continue;
-                }
-            }
-            let Some(state) = State::pop_from(&mut self.queue, self.record.scenario.nodes.into()) else {
-                self.ending =
-                    Some(if self.system.is_undecided { Ending::Undecided } else { Ending::Complete });
-                break;
-            };
-            for (position, step) in (0..).zip(self.system.moves(&state)) {
-                moves += 1;
+        while self.ending.is_none() && self.system.cache.misses + moves / MOVES_PER_CALL < last_call {
+            if u64::from(self.booted) < self.system.cache.boots() {
+                let Some(first) = self.system.boot(self.bounds, self.booted.into()) else {
+                    return Some(vec![self.booted]);
+                };
+                self.discover(&first, (NO_STATE, self.booted));
+                self.booted += 1;
+                self.starts_over();
+            } else if let Some(state) = State::pop_from(&mut self.queue, self.record.scenario.nodes.into()) {
                 if !self.has_caches {
                     self.system.clear_caches();
                 }
-                match self.system.after(&state, step) {
-                    Some(next) if next.is_violation => {
+                let successors = self.system.successors(&state);
+                moves += 1 + successors.len() as u64;
+                if self.starts_over() {
+                    continue;
+                }
+                for (position, next) in (0..).zip(successors) {
+                    if next.is_violation {
                         return Some([self.path_to(self.expanded), vec![position]].concat());
                     }
-                    Some(next) => self.discover(&next.state, position),
-                    None => {}
+                    self.discover(&next.state, (self.expanded, position));
                 }
-                if self.starts_over() {
-                    continue 'states;
-                }
+                self.expanded += 1;
+            } else {
+                self.ending =
+                    Some(if self.system.is_undecided { Ending::Undecided } else { Ending::Complete });
+                break;
             }
-            self.expanded += 1;
             self.ending = (self.megabytes_used() >= self.megabytes).then_some(Ending::OutOfMemory);
         }
         None
@@ -149,33 +180,27 @@ impl Pass {
         let is_refuted = self.system.stale.take_refutation();
         if is_refuted {
             self.seen.iter_mut().for_each(FxHashSet::clear);
-            (self.origins, self.queue, self.expanded) = Default::default();
+            (self.origins, self.queue, self.expanded, self.booted) = Default::default();
         }
         is_refuted
     }
 
-    fn discover(&mut self, state: &State, position: u32) {
+    fn discover(&mut self, state: &State, origin: (u32, u32)) {
         let fingerprint = state.fingerprint();
         if self.seen[(fingerprint.0 % SHARDS) as usize].insert(fingerprint) {
-            self.origins.push((self.expanded, position));
+            self.origins.push(origin);
             state.push_to(&mut self.queue);
         }
     }
 
     fn path_to(&self, mut state: u32) -> Vec<u32> {
         let mut path = Vec::new();
-        while let Some((before, position)) = self.origins.get(state as usize).filter(|_| state > 0) {
+        while let Some((before, position)) = self.origins.get(state as usize) {
             path.push(*position);
             state = *before;
         }
         path.reverse();
         path
-    }
-
-    fn start_replay(&mut self, path: &[u32]) -> Result<Trial, FindError> {
-        let steps = path::steps(&mut self.system, self.bounds, path);
-        let judge = self.search.judge(&self.search.goal, false);
-        Ok(Trial::new(0, self.record.clone(), judge, Scheduler::steps(steps), false)?)
     }
 
     pub(super) fn name_of(&self, timer: TimerName) -> Result<&'static str, FindError> {
@@ -189,7 +214,8 @@ impl Pass {
 
     /// Every schedule of up to this many steps has been checked.
     pub(super) fn depth(&self) -> u64 {
-        self.path_to(self.expanded.min(self.origins.len().saturating_sub(1) as u32)).len() as u64
+        self.path_to(self.expanded.min(self.origins.len().saturating_sub(1) as u32)).len().saturating_sub(1)
+            as u64
     }
 
     /// An estimate that is the same on every machine, so that the search stops at the same state.
@@ -201,10 +227,9 @@ impl Pass {
 /// Whether servers send each other a message at the start or after one step, within these bounds.
 pub(super) fn servers_talk(search: &Search, bounds: Bounds) -> Result<bool, FindError> {
     let (_, mut system) = system(search, bounds)?;
-    Ok(system.boot(bounds).is_none_or(|(first, _)| {
-        let mut next = system.moves(&first).into_iter().filter_map(|step| system.after(&first, step));
-        !first.network.is_empty()
-            || next.any(|next| next.reaction.outputs.iter().any(|(to, _)| !to.is_client()))
+    Ok(system.boot(bounds, 0).is_none_or(|first| {
+        let sends = |next: &Successor| next.reaction.outputs.iter().any(|(to, _)| !to.is_client());
+        !first.network.is_empty() || system.successors(&first).iter().any(sends)
     }))
 }
 

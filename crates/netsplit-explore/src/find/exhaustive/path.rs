@@ -1,34 +1,38 @@
 //! Turns a path through the states into steps that a run can take.
 
 use netsplit_sim::id::{Link, NodeId};
-use netsplit_sim::transitions::{Input, Output, Reaction};
+use netsplit_sim::transitions::{Draws, Input, Output, Reaction};
 
 use super::bounds::Bounds;
 use super::system::{Move, Successor, System};
 use crate::find::steps::{Choice, Label, MessageName};
 
-/// `path` has the position of each move among those of its state.
-pub(super) fn steps(system: &mut System, bounds: Bounds, path: &[u32]) -> Vec<(Label, Choice)> {
-    let mut schedule = Schedule { steps: vec![(0, Choice::Boot)], in_flight: Vec::new() };
-    let Some((mut state, boots)) = system.boot(bounds) else { return schedule.steps };
-    (0..).zip(&boots).for_each(|(index, boot)| schedule.route(0, NodeId::server(index), boot));
-    for position in path {
-        let step = system.moves(&state).get(*position as usize).copied();
+type Steps = Vec<(Label, Choice)>;
+
+/// The steps of a path, and the draws that it needs. `path` has the number of its first state, and then the position of
+/// each state among the successors of the one before.
+pub(super) fn steps(system: &mut System, bounds: Bounds, path: &[u32]) -> (Steps, Vec<(NodeId, Draws)>) {
+    let mut schedule = Schedule { steps: vec![(0, Choice::Boot)], in_flight: Vec::new(), draws: Vec::new() };
+    let first = path.first().copied().unwrap_or_default().into();
+    (0..)
+        .zip(&system.cache.boot(first).0)
+        .for_each(|(index, boot)| schedule.route(0, NodeId::server(index), boot));
+    let mut state = system.boot(bounds, first);
+    for position in path.iter().skip(1) {
         // If the path cannot be followed, its replay meets no goal, and the result says so.
-        let Some((step, next)) = step.and_then(|step| Some((step, system.after(&state, step)?))) else {
-            break;
-        };
-        let Some(label) = schedule.take(step, &next) else { break };
+        let next = state.and_then(|state| system.successors(&state).into_iter().nth(*position as usize));
+        let Some((label, next)) = next.and_then(|next| Some((schedule.take(&next)?, next))) else { break };
         schedule.route(label, next.server, &next.reaction);
-        state = next.state;
+        state = Some(next.state);
     }
-    schedule.steps
+    (schedule.steps, schedule.draws)
 }
 
 struct Schedule {
-    steps: Vec<(Label, Choice)>,
+    steps: Steps,
     /// Each message with the number of its content, or with the serial number of its request.
     in_flight: Vec<(MessageName, u32)>,
+    draws: Vec<(NodeId, Draws)>,
 }
 
 impl Schedule {
@@ -38,7 +42,8 @@ impl Schedule {
         label
     }
 
-    fn take(&mut self, step: Move, next: &Successor) -> Option<Label> {
+    fn take(&mut self, next: &Successor) -> Option<Label> {
+        let step = next.step;
         let (from, number) = match next.input {
             Input::Timer(timer) => return Some(self.push(Choice::Fire(next.server, timer))),
             Input::Restart => return Some(self.push(Choice::Restart(next.server))),
@@ -59,6 +64,7 @@ impl Schedule {
     }
 
     fn route(&mut self, label: Label, from: NodeId, reaction: &Reaction) {
+        self.draws.push((from, reaction.draws.clone()));
         let names = MessageName::all(label, reaction.outputs.iter().map(|(to, _)| Link::new(from, *to)));
         for (message, (to, output)) in names.into_iter().zip(&reaction.outputs) {
             let arrival = Choice::Deliver { message, leaves_copy: false };

@@ -26,6 +26,7 @@ pub(super) enum Move {
 
 /// The result of a move.
 pub(super) struct Successor {
+    pub(super) step: Move,
     pub(super) state: State,
     pub(super) server: NodeId,
     pub(super) input: Input,
@@ -83,18 +84,18 @@ impl System {
         self.verdicts.clear();
     }
 
-    /// The first state and the reactions that led to it; `None` if it is a violation.
-    pub(super) fn boot(&mut self, left: Bounds) -> Option<(State, Vec<Reaction>)> {
-        let (boots, checked) = self.cache.boot();
+    /// The first state with this number; `None` if it is a violation.
+    pub(super) fn boot(&mut self, left: Bounds, number: u64) -> Option<State> {
+        let (boots, checked) = self.cache.boot(number);
         let (observer, clients) = (self.observer_after(checked)?, self.clients.intern(Clients::default()));
         let servers = boots.iter().map(|boot| boot.state).collect();
         let mut state = State { left, observer, clients, servers, network: Vec::new() };
         (0..).zip(&boots).for_each(|(index, boot)| self.route(NodeId::server(index), boot, &mut state));
         self.discard_stale(None, &mut state);
-        Some((state, boots))
+        Some(state)
     }
 
-    pub(super) fn moves(&self, state: &State) -> Vec<Move> {
+    fn moves(&self, state: &State) -> Vec<Move> {
         let copies: &[bool] = if state.left.duplicates > 0 { &[false, true] } else { &[false] };
         let mut moves = Vec::with_capacity(32);
         for equal in state.network.chunk_by(u32::eq) {
@@ -127,13 +128,32 @@ impl System {
         moves
     }
 
-    /// `None` if the move only uses something up. No message has to arrive and no bound has to be reached, so
-    /// whatever can happen after such a move can also happen without it.
-    pub(super) fn after(&mut self, before: &State, step: Move) -> Option<Successor> {
-        let mut state = before.clone();
-        let (server, input) = self.start(step, &mut state);
+    /// What can follow a state: each move, with each result of its draws.
+    pub(super) fn successors(&mut self, before: &State) -> Vec<Successor> {
+        let mut successors = Vec::with_capacity(32);
+        for step in self.moves(before) {
+            let mut state = before.clone();
+            let (server, input) = self.start(step, &mut state);
+            let reactions = Rc::clone(self.cache.react(state.servers[usize::from(server.index())], input));
+            for (reaction, state) in
+                reactions.iter().cloned().zip(std::iter::repeat_n(state, reactions.len()))
+            {
+                successors.extend(
+                    self.finish(
+                        before,
+                        Successor { step, state, server, input, reaction, is_violation: false },
+                    ),
+                );
+            }
+        }
+        successors
+    }
+
+    /// Applies the reaction. `None` if the move only uses something up. No message has to arrive and no bound has to be
+    /// reached, so whatever can happen after such a move can also happen without it.
+    fn finish(&mut self, before: &State, started: Successor) -> Option<Successor> {
+        let Successor { step, mut state, server, input, reaction, .. } = started;
         let local = &mut state.servers[usize::from(server.index())];
-        let reaction = Rc::clone(self.cache.react(*local, input));
         let checked = self.cache.check(before.observer, reaction.observation);
         let observer = self.observer_after(checked);
         if self.reduces
@@ -151,7 +171,7 @@ impl System {
         if !is_violation {
             self.discard_stale(Some(before), &mut state);
         }
-        Some(Successor { state, server, input, reaction, is_violation })
+        Some(Successor { step, state, server, input, reaction, is_violation })
     }
 
     fn discard_stale(&mut self, before: Option<&State>, state: &mut State) {

@@ -1,6 +1,7 @@
 //! A script as a transition system. It does what `server.rs` and the kernel do, without time: a write is durable
 //! at once, and a timer has no duration.
 
+mod draws;
 mod observer;
 mod table;
 
@@ -11,7 +12,8 @@ use netsplit_script::{Data, Effect, Script, Turn};
 use netsplit_sim::history::Outcome;
 use netsplit_sim::random::{Draw, Purpose, Stream};
 use netsplit_sim::transitions::{
-    Checked, Input, LocalState, Observation, ObserverState, Output, Reaction, Transitions,
+    Checked, DrawCoverage, Drawn, Draws, Input, LocalState, Observation, ObserverState, Output, Reaction,
+    Transitions,
 };
 
 use self::observer::Observer;
@@ -28,6 +30,8 @@ pub(super) struct ScriptTransitions {
     seed: u64,
     /// Draws that only set the durations of timers do not make states differ.
     counts_draws: bool,
+    explores_draws: bool,
+    draw_coverage: DrawCoverage,
     servers: Table<Server>,
     /// Messages, by the index of their name and their body.
     contents: Table<(u8, Rc<Data>)>,
@@ -73,13 +77,30 @@ impl ScriptTransitions {
                 .topology()
                 .servers()
                 .all(|id| world.config_of(id).script.draws_only_durations()),
+            explores_draws: true,
+            draw_coverage: DrawCoverage::default(),
             servers: Table::new(),
             contents: Table::new(),
             observer: Observer::new(Rc::clone(&world.config().script), own),
         }
     }
 
-    fn run(&mut self, mut server: Server, trigger: &Trigger<'_>) -> Reaction {
+    fn run(&mut self, server: Server, trigger: &Trigger<'_>) -> Vec<Reaction> {
+        if !(self.counts_draws && self.explores_draws) {
+            return vec![self.call(server, trigger)];
+        }
+        let script = Rc::clone(&self.scripts[usize::from(server.id.index())]);
+        let (reactions, coverage) = draws::explore(&mut |given| {
+            let (reaction, made) = script.with_draws(given, || self.call(server.clone(), trigger));
+            let values =
+                made.into_iter().map(|(span, value)| Drawn { span, value, matters: false }).collect();
+            Reaction { draws: Draws { index: server.draws, values }, ..reaction }
+        });
+        self.draw_coverage = self.draw_coverage.max(coverage);
+        reactions
+    }
+
+    fn call(&mut self, mut server: Server, trigger: &Trigger<'_>) -> Reaction {
         let (me, Topology { servers, clients }) = (server.id, self.topology);
         let script = Rc::clone(&self.scripts[usize::from(me.index())]);
         let draw = Draw::keyed(self.seed, Stream::Node(me), Purpose::Protocol(0), server.draws);
@@ -107,7 +128,7 @@ impl ScriptTransitions {
                 Err(_) => (Vec::new(), self.observer.observe_error()),
             };
         let state = LocalState(self.servers.intern(server, |it| it.state.size() + it.disk.size()));
-        Reaction { state, outputs, observation }
+        Reaction { state, outputs, observation, draws: Draws::default() }
     }
 
     fn carry_out(&mut self, effect: Effect, server: &mut Server) -> Option<(NodeId, Output)> {
@@ -135,11 +156,21 @@ impl ScriptTransitions {
 }
 
 impl Transitions for ScriptTransitions {
-    fn boot(&mut self) -> (Vec<Reaction>, Checked) {
+    fn boots(&mut self) -> Vec<Vec<Reaction>> {
         let servers = self.topology.servers().map(|id| Server::with_disk(id, Data::map(), 0));
-        let boots = Vec::from_iter(servers.map(|server| self.run(server, &Trigger::Start)));
-        let checked = self.observer.check_boot(&Vec::from_iter(boots.iter().map(|boot| boot.observation)));
-        (boots, checked.unwrap_or(Checked::Violated))
+        servers.map(|server| self.run(server, &Trigger::Start)).collect()
+    }
+
+    fn check_boot(&mut self, boots: &[Observation]) -> Checked {
+        self.observer.check_boot(boots).unwrap_or(Checked::Violated)
+    }
+
+    fn fix_draws(&mut self) {
+        self.explores_draws = false;
+    }
+
+    fn draw_coverage(&self) -> DrawCoverage {
+        self.draw_coverage
     }
 
     fn timers(&self, state: LocalState) -> &[TimerName] {
@@ -150,7 +181,7 @@ impl Transitions for ScriptTransitions {
         self.contents[content].0
     }
 
-    fn react(&mut self, state: LocalState, input: Input) -> Reaction {
+    fn react(&mut self, state: LocalState, input: Input) -> Vec<Reaction> {
         let mut server = self.servers[state.0].clone();
         match input {
             Input::Message(from, content) => {
