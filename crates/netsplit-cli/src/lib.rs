@@ -41,6 +41,7 @@ mod roll;
 mod search_report;
 mod source;
 mod staleness;
+mod story;
 mod study_report;
 mod summary;
 mod target;

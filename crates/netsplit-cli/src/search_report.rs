@@ -104,9 +104,7 @@ impl SearchReport<'_> {
             "Found a run with {before}; after shrinking it has {}, on {servers}.\n",
             finding.faults()
         )?;
-        for line in &shrunk.story {
-            writeln!(out, "  {:>8}  {}", format::time(line.moment.time), visible(&line.text))?;
-        }
+        crate::story::write(&shrunk.story, out)?;
         writeln!(out, "✗ {:>8}  {}", format::time(finding.time), visible(&finding.sentence))?;
         if let Some(sentence) = self.search.broken_assumptions(finding) {
             writeln!(out, "\n! {sentence}")?;

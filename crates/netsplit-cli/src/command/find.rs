@@ -11,7 +11,6 @@ use netsplit_scenarios::link::fingerprint::Fingerprint;
 use netsplit_scenarios::link::{self, Position};
 use netsplit_scenarios::open::open;
 use netsplit_sim::id::Step;
-use netsplit_view::explanation::Explanation;
 use netsplit_view::stage::graph::rename;
 
 use crate::arguments::FindArguments;
@@ -19,7 +18,7 @@ use crate::driver::drive;
 use crate::exit::Exit;
 use crate::progress::Progress;
 use crate::search_report::{SearchReport, Shrunk, Tried};
-use crate::{diagnostics, report, source};
+use crate::{diagnostics, report, source, story};
 
 /// The number of steps between progress reports.
 const SLICE: u32 = 2_000;
@@ -120,16 +119,13 @@ fn shrink(search: &Search, found: &Finding, err: &mut dyn Write) -> Result<Shrun
     if run.map().is_some() {
         rename(&*run, &mut finding.sentence);
     }
-    let mut explanation =
-        Explanation::new(run.fork(), Step(finding.step), finding.property(), finding.claim());
-    explanation.advance(u32::MAX)?;
     let fingerprint = Fingerprint::take(&mut *run, Step(finding.step))?;
     diagnostics::report(&finding.record.scenario, &*run, err)?;
     let position = Position { fingerprint: Some(fingerprint), ..finding.position() };
     Ok(Shrunk {
         link: link::share(&finding.record, &position, &[]).to_string(),
         digest: fingerprint.digest,
-        story: explanation.story(),
+        story: story::of(&finding)?,
         faults_before: found.faults(),
         finding,
         elapsed,

@@ -18,7 +18,7 @@ use super::check_solution::before;
 use crate::arguments::SolutionArguments;
 use crate::driver::drive;
 use crate::exit::Exit;
-use crate::{handed_in, source};
+use crate::{handed_in, source, story};
 
 const COLUMNS: [&str; 8] = ["student", "exercise", "passed", "runs", "seed", "reason", "failing_run", "link"];
 
@@ -37,10 +37,14 @@ pub(super) fn grade_class(
     } else {
         writeln!(out, "{}: grading with --seed {seed}", one_line(exercise.title()))?;
     }
-    let graded = |index| finish(attempts::best(&exercise, &students[index as usize], seed));
+    let graded = |index| {
+        let (grade, origin) = finish(attempts::best(&exercise, &students[index as usize], seed));
+        let story = grade.failure.as_ref().filter(|_| !arguments.csv).map(story::of).transpose();
+        (grade, origin, story)
+    };
     drive(0..students.len() as u64, graded, |grades| {
         let mut exit = Exit::Fine;
-        for (student, (grade, origin)) in students.iter().zip(grades) {
+        for (student, (grade, origin, story)) in students.iter().zip(grades) {
             let name = arguments.student.as_deref().unwrap_or(&student.name);
             // A student's link cannot choose the address.
             let failing_run =
@@ -56,6 +60,8 @@ pub(super) fn grade_class(
                 tell(name, &grade, &failing_run, out)?;
             }
             out.flush()?;
+            // Scripts read the marks, so the story stays out of them.
+            story::write(&story?.unwrap_or_default(), err)?;
             if !grade.has_passed {
                 exit = Exit::NotAsExpected;
             }

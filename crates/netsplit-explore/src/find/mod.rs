@@ -23,7 +23,7 @@
 //! | the ways to make a run | `scheduler.rs` |
 //! | choosing each step, without time | `steps/` |
 //! | every schedule within bounds | `exhaustive/` |
-//! | the random plan of a run; when and how it injects faults | `plan.rs`, `action.rs`, `nemesis.rs`, `aim.rs`, `strike.rs` |
+//! | the random plan of a run; when and how it injects faults | `plan.rs`, `stress.rs`, `action.rs`, `nemesis.rs`, `aim.rs`, `strike.rs` |
 //! | collecting the runs of all workers | `results.rs`, `claims.rs`, `coverage.rs` |
 //! | shrinking | `shrink.rs`, `simpler.rs` |
 
@@ -48,6 +48,7 @@ mod shrink;
 mod simpler;
 mod start;
 mod steps;
+mod stress;
 mod strike;
 mod trial;
 
@@ -62,6 +63,7 @@ pub use finding::Finding;
 pub use goal::{Goal, Offer};
 pub use netsplit_scenarios::registry::tolerance::{FaultType, FaultTypes};
 pub use results::Results;
+pub(crate) use scheduler::Method;
 pub use search::{FindError, Options, Search};
 pub use shrink::Shrink;
 pub use trial::{Outcome, Trial};

@@ -37,6 +37,8 @@ pub(super) struct Plan {
     pub(super) allowed: FaultTypes,
     /// How many servers may crash for good.
     pub(super) most_crashed: usize,
+    /// How many times as many requests the clients send as in the scenario.
+    pub(super) load: u32,
     pub(super) tactics: Vec<Tactic>,
     /// The source of all later choices.
     pub(super) draw: Draw,
@@ -148,6 +150,7 @@ impl Plan {
             until: (if is_first { to.max(SimTime::ZERO + tail) } else { to + tail })
                 .max(wanted.unwrap_or_default()),
             to: if is_first { SimTime::ZERO } else { to },
+            load: 1,
             judges_liveness: for_liveness.is_some(),
             most_crashed: most_crashed(search, servers),
             servers,
@@ -181,6 +184,7 @@ impl Plan {
             from: SimTime::ZERO,
             until: to + if judges_liveness { time_to_recover(search, to) } else { timeouts(3) },
             probes_at: None,
+            load: 1,
             most_crashed: most_crashed(search, servers),
             seed,
             servers,
@@ -249,21 +253,21 @@ impl Plan {
 }
 
 /// How long a run that judges liveness goes on after faults that end at `to`.
-fn time_to_recover(search: &Search, to: SimTime) -> SimDuration {
+pub(super) fn time_to_recover(search: &Search, to: SimTime) -> SimDuration {
     let until_deadline =
         search.deadline.map(|(within, from)| from.max(to).since(to) + within.max(SHORTEST_RECOVERY));
     until_deadline.map_or(RECOVERY, |time| time.min(RECOVERY)) + LAST_LOOK
 }
 
 /// Only with accurate timeouts can a minority carry on.
-fn most_crashed(search: &Search, servers: u16) -> usize {
+pub(super) fn most_crashed(search: &Search, servers: u16) -> usize {
     let is_synchronous = !search.tolerance.safety.contains(&FaultType::Delay);
     usize::from(if is_synchronous { servers - 1 } else { (servers - 1) / 2 })
 }
 
 impl Tactic {
     /// Acts once, at the first cue. For a slow network, `duration` is the longest delay.
-    fn once(action: Action, duration: SimDuration) -> Self {
+    pub(super) fn once(action: Action, duration: SimDuration) -> Self {
         Self {
             action,
             target: Target::Any,
@@ -293,7 +297,7 @@ impl Tactic {
         }
     }
 
-    fn drawn(
+    pub(super) fn drawn(
         actions: &[Action],
         timeout: SimDuration,
         (from, window): (SimTime, SimDuration),

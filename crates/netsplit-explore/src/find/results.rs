@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use netsplit_checkers::evidence::Answers;
 use netsplit_scenarios::faults::types::labels;
 use netsplit_words::{grouped, say};
 
@@ -131,15 +132,24 @@ impl Results {
         Verdicts::of(&self.claims, &self.tested)
     }
 
+    /// Whether clients sent reads, or writes, and no run answered any of them.
+    pub(crate) fn has_ignored_requests(&self) -> bool {
+        let Answers { sent, reads, updates, effects, .. } = self.tested.answers;
+        sent > updates && reads == 0 || updates > 0 && effects == 0
+    }
+
     /// Says what a search without a finding has tried, and what it has not.
     pub fn summary(&self) -> String {
+        Vec::from_iter(self.verdicts().sentence().into_iter().chain([self.what_was_tried()])).join(" ")
+    }
+
+    pub(crate) fn what_was_tried(&self) -> String {
         let (runs, faults, undecided) = (grouped(self.counted), &self.faults, self.undecided);
         let mut sentences = vec![if faults.is_empty() {
             say!("Nothing found in {runs, plural, one {# run} other {# runs}} without faults.", runs)
         } else {
             say!("Nothing found in {runs, plural, one {# run} other {# runs}} with {faults}.", runs, faults)
         }];
-        sentences.splice(..0, self.verdicts().sentence());
         if self.gives_orders {
             sentences.push(say!("The search also gave an operator's orders.").to_owned());
         }

@@ -24,8 +24,8 @@ const RUNS_PER_OUTAGE: u64 = 27;
 pub(super) const MOST_SERVERS_OF_WALKS: u16 = 7;
 
 /// How a run of a search is made. No method finds every kind of bug soon, so they take turns.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Method {
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Method {
     /// Faults that are aimed at events.
     Aimed,
     /// A few long walls and crashes at random times.
@@ -36,6 +36,10 @@ pub(super) enum Method {
     Absence,
     /// Random schedules of steps.
     Walks,
+    /// One type of fault at every occasion. The types take turns.
+    Focused,
+    /// Many faults over a long time, and more requests.
+    Long,
 }
 
 impl Method {
@@ -48,7 +52,7 @@ impl Method {
         };
         // Only aimed runs give orders.
         match number % if search.tolerance.expects_orders { 8 } else { 3 } {
-            _ if search.has_only_walks => Self::Walks,
+            _ if let Some(only) = search.only => only,
             _ if number < OPENING
                 || !search.goal.includes_safety(&search.liveness)
                 || search.base.scenario.has_map() =>

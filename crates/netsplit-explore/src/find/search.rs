@@ -25,6 +25,8 @@ use super::finding::Finding;
 use super::goal::{Goal, Liveness, Offer, offers};
 use super::judge::{Judge, RECOVERY};
 use super::observe::visible_timers;
+use super::random::keyed;
+use super::scheduler::Method;
 use super::steps::untimed;
 
 /// Most failures need only this many servers (Alquraan et al., OSDI 2018).
@@ -114,7 +116,8 @@ pub struct Search {
     pub(super) has_outages: bool,
     /// The [deadline](exercise::deadline) of an exercise.
     pub(super) deadline: Option<(SimDuration, SimTime)>,
-    pub(super) has_only_walks: bool,
+    /// The method of all runs; usually several take turns.
+    pub(super) only: Option<Method>,
     pub(super) seed: u64,
     /// For a script, the lines of each function that handlers can reach.
     pub(super) statements: BTreeMap<String, BTreeSet<usize>>,
@@ -184,7 +187,7 @@ impl Search {
                 .map_or(SimDuration::ZERO, |wait| wait.clamp(RETRY_WAIT[0], RETRY_WAIT[1])),
             statements: code::statements(&base.scenario),
             deadline,
-            has_only_walks: false,
+            only: None,
             seed: options.seed,
             base,
             goal,
@@ -235,9 +238,23 @@ impl Search {
 
     /// The same search by walks alone, even if the code reads the clock; `None` if anything else rules them out.
     pub(crate) fn of_walks(&self) -> Option<Self> {
-        let mut search = Self { has_only_walks: true, ..self.clone() };
+        let mut search = Self { only: Some(Method::Walks), ..self.clone() };
         search.tolerance.is_untimed = true;
         (search.why_timed().is_none() && search.faults.contains(&FaultType::Timer)).then_some(search)
+    }
+
+    /// Other runs of the same search, all by this method.
+    pub(crate) fn by(&self, method: Method) -> Self {
+        Self {
+            only: Some(method),
+            seed: keyed(self.seed, u64::MAX - method as u64).next_u64(),
+            ..self.clone()
+        }
+    }
+
+    /// Later runs do not report their lines, and are faster for it.
+    pub(crate) fn stop_tracing(&mut self) {
+        self.statements.clear();
     }
 
     /// Says which of the finding's faults the protocol does not claim to tolerate; `None` if it tolerates all.

@@ -18,6 +18,7 @@ use super::random::{Choose, keyed};
 use super::scheduler::{MOST_SERVERS_OF_WALKS, Method, Scheduler};
 use super::search::{FindError, Search};
 use super::steps::untimed;
+use super::stress::multiply_requests;
 use super::strike::is_open_loop;
 use super::trial::Trial;
 
@@ -35,6 +36,8 @@ impl Search {
             Method::Random => self.start(number, Plan::random(self, number), &self.goal, traces),
             Method::Outages => self.start(number, Plan::outages(self, number), &self.goal, traces),
             Method::Absence => self.start(number, Plan::absence(self, number), &self.goal, traces),
+            Method::Focused => self.start(number, Plan::focused(self, number), &self.goal, traces),
+            Method::Long => self.start(number, Plan::long(self, number), &self.goal, traces),
             Method::Walks => self.start_walks(number, traces),
         }
     }
@@ -59,6 +62,7 @@ impl Search {
         let mut record = self.base.clone();
         record.set_servers(plan.servers);
         (record.scenario.seed, record.scenario.until) = (plan.seed, plan.until);
+        multiply_requests(&mut record, plan.load);
         if number > 0 && record.scenario.has_map() && record.rate() > MAP_RATE {
             record.set_rate(Rate::new(MAP_RATE).unwrap_or_default());
         }

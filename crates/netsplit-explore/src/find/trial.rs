@@ -8,6 +8,7 @@ use netsplit_scenarios::document::error::OpenError;
 use netsplit_scenarios::document::run_record::{Entry, RunRecord};
 use netsplit_scenarios::edit::code;
 use netsplit_scenarios::open::open_read;
+use netsplit_scenarios::pausing::pause;
 use netsplit_sim::intervention::BadIntervention;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
@@ -99,6 +100,14 @@ impl Trial {
     /// for this beforehand.
     pub fn outcome_of_panic(&self, message: &str) -> Outcome {
         self.outcome(Some(self.aborted(message)))
+    }
+
+    /// Runs to the end, and makes that moment a finding for a reason that only many runs could show.
+    pub(crate) async fn into_finding(mut self, sentence: String, steps: u32) -> Option<Finding> {
+        while self.advance(steps).is_none() {
+            pause().await;
+        }
+        self.outcome(Some(Met { goal: Goal::NoProgress, moment: here(&*self.run), sentence })).finding
     }
 
     pub(super) fn steps(&self) -> u64 {

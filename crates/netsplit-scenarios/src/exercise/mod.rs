@@ -102,6 +102,12 @@ impl Exercise {
         &self.exhaustive
     }
 
+    /// Whether the checks answer the clients, and not the student's code.
+    #[doc(hidden)]
+    pub fn answers_requests(&self) -> bool {
+        Outline::of(&self.checks).is_ok_and(|checks| checks.defines("on_request"))
+    }
+
     /// The same exercise at this position in a course.
     pub fn at_level(self, level: u8) -> Self {
         Self { level: Some(level), ..self }

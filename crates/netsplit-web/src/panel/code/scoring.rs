@@ -27,9 +27,7 @@ struct Props {
 
 pub(super) fn draw(app: &AppHandle, model: &Model, text: &str) -> Option<Html> {
     let is_embedded = model.options().embed;
-    // Otherwise the search that starts by itself is all that a teacher tries.
-    let has_more = |it: &Exercise| !(it.sizes().is_empty() && it.exhaustive().is_empty());
-    let exercise = model.sides().exercise().filter(|it| is_embedded || has_more(it))?.clone();
+    let exercise = model.sides().exercise()?.clone();
     let warning = model.warning_about_work().filter(|_| is_embedded).map(str::to_owned);
     Some(
         html! { <Scoring key={exercise_key(&exercise)} app={app.clone()} exercise={exercise.clone()} text={text.to_owned()} {warning} {is_embedded} /> },
@@ -57,10 +55,11 @@ fn Scoring(props: &Props) -> Html {
     let status = match &grade {
         Some(grade) if grade.has_passed && !is_embedded => say!("✓ Your solution passes.").to_owned(),
         Some(grade) if grade.has_passed => say!("✓ Your solution passes, and earns the point.").to_owned(),
+        Some(grade) if grade.failure.is_some() => say!("✗ In another run: {reason}", reason = grade.reason),
         Some(grade) => ["✗ ", &grade.reason].concat(),
         None if is_asked => {
             let runs = exercise.runs() + exercise.sizes().iter().map(|size| size.runs).sum::<u64>();
-            say!("Trying it in {runs} runs with faults. Keep this panel open…", runs)
+            say!("Trying it in over {runs} runs with faults. Keep this panel open…", runs)
         }
         None => String::new(),
     };

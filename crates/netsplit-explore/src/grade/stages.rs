@@ -1,0 +1,132 @@
+//! The random runs of a grade: those that the exercise asks for, and others that keep luck out of the result.
+
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::exercise::Exercise;
+use netsplit_words::say;
+
+use super::grading::{Grading, STEPS};
+use super::{Grade, search};
+use crate::find::{FindError, Method, Search};
+
+/// Most wrong solutions fail within the first runs of some stage, so every stage makes this many before any goes on.
+const FIRST_RUNS: u64 = 20;
+/// For this many runs of an exercise, each type of fault gets one of its own.
+const RUNS_PER_FOCUSED: u64 = 60;
+const FEWEST_FOCUSED: u64 = 4;
+/// For this many, there is one long run, which costs as much as about ten.
+const RUNS_PER_LONG: u64 = 120;
+const FEWEST_LONG: u64 = 4;
+
+/// The runs of one search.
+struct Stage {
+    kind: Kind,
+    grading: Grading,
+    /// Set once it has ended.
+    grade: Option<Grade>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    /// On the exercise's own scenario.
+    Own,
+    /// On this many servers.
+    Size(u16),
+    Focused,
+    Long,
+}
+
+impl Stage {
+    fn new(kind: Kind, search: Search, runs: u64) -> Self {
+        let mut grading = Grading::of(search, runs);
+        if kind != Kind::Own {
+            grading.search.stop_tracing();
+        }
+        Self { kind, grading, grade: None }
+    }
+
+    /// Goes on up to this many runs. Returns the grade if the solution fails.
+    async fn failure_within(&mut self, runs: u64) -> Option<Grade> {
+        if self.grade.is_none() {
+            self.grade = self.grading.up_to(runs).await;
+        }
+        let grade = self.grade.clone().filter(|grade| !grade.has_passed)?;
+        match self.kind {
+            Kind::Own => Some(grade),
+            Kind::Size(nodes) => {
+                let nodes = grade.failure.as_ref().map_or(nodes, |it| it.record.scenario.nodes);
+                Some(Grade {
+                    reason: say!("On {nodes} servers: {reason}", nodes, reason = grade.reason),
+                    ..grade
+                })
+            }
+            // The teacher has not asked for these runs, so their cost is not held against a solution.
+            Kind::Focused | Kind::Long => grade.failure.is_some().then_some(grade),
+        }
+    }
+
+    /// What it has tried without a failure.
+    fn sentence(&self) -> Option<String> {
+        let (grade, runs) = (self.grade.as_ref()?, self.grading.results.runs());
+        Some(match self.kind {
+            _ if !grade.has_passed => say!("Further runs were given up: {reason}", reason = grade.reason),
+            Kind::Own => grade.reason.clone(),
+            Kind::Size(nodes) => say!("Nothing found in {runs} runs on {nodes} servers.", runs, nodes),
+            Kind::Focused => say!("Nothing found in {runs} runs with one type of fault each.", runs),
+            Kind::Long => say!("Nothing found in {runs} long runs.", runs),
+        })
+    }
+}
+
+/// The stages, cheapest runs first. The exercise's own come before all, since their first run has no faults.
+fn stages(exercise: &Exercise, record: &RunRecord, seed: u64) -> Result<Vec<Stage>, FindError> {
+    let own = search(record, seed, None)?;
+    let mut stages = vec![Stage::new(Kind::Own, own.clone(), exercise.runs())];
+    let focused = (exercise.runs() / RUNS_PER_FOCUSED).max(FEWEST_FOCUSED) * own.faults().len() as u64;
+    stages.extend((focused > 0).then(|| Stage::new(Kind::Focused, own.by(Method::Focused), focused)));
+    for size in exercise.sizes() {
+        let search = search(&size.with_clients(record)?, seed, Some(size.nodes))?;
+        stages.push(Stage::new(Kind::Size(size.nodes), search, size.runs));
+    }
+    stages.push(Stage::new(
+        Kind::Long,
+        own.by(Method::Long),
+        (exercise.runs() / RUNS_PER_LONG).max(FEWEST_LONG),
+    ));
+    Ok(stages)
+}
+
+pub(super) async fn grade(exercise: &Exercise, record: &RunRecord, seed: u64) -> Result<Grade, FindError> {
+    let mut stages = stages(exercise, record, seed)?;
+    let mut grade = match first_failure(&mut stages).await {
+        Some(failed) => failed,
+        None => without_failure(exercise, &stages).await?,
+    };
+    grade.runs = stages.iter().map(|stage| stage.grading.results.runs()).sum();
+    Ok(grade)
+}
+
+async fn first_failure(stages: &mut [Stage]) -> Option<Grade> {
+    for runs in [FIRST_RUNS, 10 * FIRST_RUNS, u64::MAX] {
+        for stage in stages.iter_mut().filter(|stage| runs > FIRST_RUNS || stage.kind != Kind::Long) {
+            if let Some(failed) = stage.failure_within(runs).await {
+                return Some(failed);
+            }
+        }
+    }
+    None
+}
+
+/// A solution that ignores its clients violates nothing, and fails for that. What the exercise itself gives no evidence
+/// for is only mentioned.
+async fn without_failure(exercise: &Exercise, stages: &[Stage]) -> Result<Grade, FindError> {
+    let own = &stages[0].grading;
+    let doubt = own.results.verdicts().sentence();
+    if let Some(doubt) = &doubt
+        && own.results.has_ignored_requests()
+        && !exercise.answers_requests()
+        && let Some(failure) = own.search.trial(0)?.into_finding(doubt.clone(), STEPS).await
+    {
+        return Ok(Grade::failed(failure));
+    }
+    Ok(Grade::passed(&Vec::from_iter(stages.iter().filter_map(Stage::sentence).chain(doubt)).join(" ")))
+}
