@@ -24,6 +24,8 @@ fn fails(script: &str, bounds: Bounds) -> bool {
     let new = || start(script, bounds).expect(script);
     let [reduced, plain] = [new(), new().without_reductions()].map(|search| match finish(search).ending() {
         Some(Ending::Complete) => false,
+        // Every schedule was tried, but none has put the history to the test.
+        Some(Ending::LeftOut(why)) if why.starts_with("Inconclusive for linearizable history") => false,
         Some(Ending::Found(_)) => true,
         other => panic!("{other:?}: {script}"),
     });
@@ -150,4 +152,36 @@ fn a_timer_that_was_not_tried_is_no_all_clear_unless_the_user_left_it_out() {
     let punctual = format!(r#"const SAFE_DESPITE = ["delay", "reordering"]; {}"#, chain(1));
     assert_eq!(by_default(&punctual), Ending::NeedsTime);
     assert_eq!(by_default(&punctual.replace("bad = true", "bad = false")), Ending::Complete);
+}
+
+/// The servers draw when they boot, and n1 again for each message. The property forbids one combination.
+fn drawing(most: u32, forbidden: [u32; 3]) -> String {
+    let [first, second, later] = forbidden;
+    format!(
+        r#"fn start() {{ this.drawn = random(1, {most}); after(random(1, 500), "t"); if me == 2 {{ send(1, "m"); }} }}
+        fn on_t() {{}}
+        fn on_m(from, m) {{ this.later = any([1, 2, 3]); }}
+        fn never_these(nodes) {{ nodes[0].drawn == {first} && nodes[1].drawn == {second} && nodes[0].later == {later} }}"#
+    )
+}
+
+#[test]
+fn every_combination_of_small_draws_is_found_as_an_ordinary_run() {
+    for number in 0..27 {
+        let forbidden = [number % 3 + 1, number / 3 % 3 + 1, number / 9 + 1];
+        assert!(fails(&drawing(3, forbidden), NONE), "{forbidden:?}");
+    }
+    assert!(!fails(&drawing(3, [4, 1, 1]), NONE));
+}
+
+#[test]
+fn a_large_draw_takes_both_ends_and_the_result_says_so() {
+    assert!(fails(&drawing(50, [1, 50, 2]), NONE));
+    let summary = |script: &str| finish(start(script, NONE).expect(script)).summary();
+    assert!(summary(&drawing(50, [0, 0, 0])).contains("larger ones took both ends"));
+    assert!(summary("fn start() { this.coin = random(0, 1); }").contains("took every value"));
+    assert!(summary(&drawing(1_000_000, [1, 1, 2])).starts_with("Inconclusive: a schedule fails"));
+    assert!(
+        summary("fn start() { this.order = [1, 2, 3, 4, 5, 6, 7].shuffle(); }").starts_with("Inconclusive")
+    );
 }

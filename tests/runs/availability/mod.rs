@@ -134,3 +134,40 @@ fn run_ask_and_sweep_give_the_same_outage() {
     });
     assert!(outages.count() > 30);
 }
+
+#[test]
+fn healthy_runs_meet_their_requirements_with_requests_in_flight() {
+    let has_requests_in_flight = |seed: u64| {
+        let link = link::share(&finished(&generated::healthy(seed)).0, &Position::default(), &[]);
+        let limits = "--require p99<3s --require failed<=0% --require outage<1s";
+        let answer: Value =
+            serde_json::from_str(&netsplit(&format!("ask {link} --of all --json {limits}"))).unwrap();
+        assert!(
+            answer["requirements"].as_array().unwrap().iter().all(|it| it["met"] == true),
+            "seed {seed}: {answer}"
+        );
+        answer["waiting"] != 0
+    };
+    assert!((0..at_least(200)).into_par_iter().filter(|seed| has_requests_in_flight(*seed)).count() > 50);
+}
+
+/// The oracle is the same run, continued until every request has ended.
+#[test]
+fn a_pass_is_not_taken_back_by_the_requests_that_were_waiting() {
+    let is_inconclusive = |seed: u64| {
+        let (mut document, dice) = (generated::healthy(seed), &mut generated::Dice::new(seed, 2));
+        let at = dice.millis(5_000, 6_000);
+        let crashes =
+            ["n1", "n2", "n3"].map(|target| serde_json::json!({ "do": "crash", "target": target, "at": at }));
+        document["faults"] = crashes.into_iter().collect();
+        let link = link::share(&finished(&document).0, &Position::default(), &[]);
+        let verdict = |until: &str| {
+            let line = format!("ask {link} --of all --json --require failed<=0% --until {until}");
+            serde_json::from_str::<Value>(&netsplit(&line)).unwrap()["requirements"][0]["verdict"].clone()
+        };
+        let (early, late) = (verdict("6s"), verdict("30s"));
+        assert!(early != "pass" || late == "pass", "seed {seed}");
+        early == "inconclusive"
+    };
+    assert!((0..at_least(60)).into_par_iter().filter(|seed| is_inconclusive(*seed)).count() > 20);
+}

@@ -185,3 +185,43 @@ fn a_property_runs_again_whenever_something_that_it_reads_has_changed() {
         assert_eq!(violations(&lab), [(300, "Never three.".to_owned())], "{properties}");
     }
 }
+
+/// A function that reads the clock is run after every event, so it shows what the others should find.
+#[test]
+fn a_result_is_used_again_only_where_a_new_call_would_give_the_same() {
+    let conditions = [
+        "nodes[0].count == 3 && nodes[1].count > 0",
+        "nodes.some(|| this.count.tag == 4)",
+        "this.sum == 7",
+        "nodes[0].count = 0; this.sum == 7",
+        "this.keys().len() == 2",
+        "nodes[0].count > 1 && event.kind == `message` && event.body == 2",
+        "event.sent.len() == 1 && event.server == 3 && this.sum > 4",
+    ];
+    for condition in conditions {
+        let found = ["", "let time = now;"].map(|clock| {
+            let text = format!(
+                r#"fn start() {{ this.count = 0; every(random(20, 90), "tick"); }}
+                fn on_tick() {{ this.count += 1; send(any(others), "note", random(1, 3)); }}
+                fn on_note(from, m) {{ this.count.tag = m + 1; }}
+                fn remember(nodes) {{
+                    {clock}
+                    this.sum = (this.sum ?? 0) + if event.kind == "timer" {{ 1 }} else {{ 0 }};
+                    if this.sum > 9 {{ this.is_late = true; }}
+                }}
+                fn never_this(nodes) {{ {clock} {condition} }}"#
+            );
+            // The second run finds the results of the first.
+            [(); 2].map(|()| {
+                let mut lab = lab(3, &text);
+                lab.pass(ms(3_000));
+                violations(&lab)
+            })
+        });
+        assert_eq!(found[0], found[1], "{condition}");
+        assert!(
+            found[0][0].iter().all(|(_, sentence)| sentence == "Never this.") && found[0][0].len() == 1,
+            "{condition}"
+        );
+    }
+}

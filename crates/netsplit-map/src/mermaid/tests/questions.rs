@@ -113,3 +113,23 @@ fn a_fallback_has_no_routes_of_its_own() {
         answered("user --> api --> a[Main gateway] --> x; api -->|fallback| b[Spare gateway] --> y", &[]).map;
     assert_eq!(crate::Routes::of(&map).ends, Vec::from_iter(map.position("x")));
 }
+
+#[test]
+fn a_part_that_requests_may_not_need_is_a_question_until_it_is_answered() {
+    let doubted = |imported: Imported| {
+        Vec::from_iter(
+            imported.map.parts.into_iter().filter(crate::Part::is_need_assumed).map(|part| part.name),
+        )
+    };
+    let proxies =
+        "Users --> App --> A[Pooler]\nApp -.->|Alternative| B[Bouncer]\nA --> D[(Postgres)]\nB --> D";
+    for (body, expected) in [
+        ("Users --> API --> X[redis_agent] --> Grafana", &["redis_agent"][..]),
+        ("Users --> API --> D[Orders Postgres] --> Grafana", &[]),
+        (proxies, &["Pooler", "Bouncer"]),
+        (&proxies.replace("-.->", "-->"), &[]),
+    ] {
+        assert_eq!(doubted(answered(body, &[])), expected, "{body}");
+    }
+    assert_eq!(doubted(answered(proxies, &[(Subject::Arrow(2), CONFIRMED)])), [""; 0]);
+}
