@@ -185,27 +185,40 @@ impl Encode for Data {
 }
 
 /// The tags that a script can set on values are no part of a run's digest.
-fn encode(value: &Dynamic, with_tags: bool, out: &mut Encoder) {
+pub(crate) fn encode(value: &Dynamic, with_tags: bool, out: &mut Encoder) {
     if with_tags && value.tag() != 0 {
         (7u8, i64::from(value.tag())).encode(out);
     }
-    if let Ok(number) = value.as_int() {
+    // A conversion that fails builds the name of the type, which is slower than asking first.
+    if value.is_int()
+        && let Ok(number) = value.as_int()
+    {
         1u8.encode(out);
         number.encode(out);
-    } else if let Ok(truth) = value.as_bool() {
+    } else if value.is_bool()
+        && let Ok(truth) = value.as_bool()
+    {
         2u8.encode(out);
         truth.encode(out);
-    } else if let Ok(letter) = value.as_char() {
+    } else if value.is_char()
+        && let Ok(letter) = value.as_char()
+    {
         3u8.encode(out);
         u32::from(letter).encode(out);
-    } else if let Ok(text) = value.as_immutable_string_ref() {
+    } else if value.is_string()
+        && let Ok(text) = value.as_immutable_string_ref()
+    {
         4u8.encode(out);
         encode_text(&text, out);
-    } else if let Ok(items) = value.as_array_ref() {
+    } else if value.is_array()
+        && let Ok(items) = value.as_array_ref()
+    {
         5u8.encode(out);
         (items.len() as u64).encode(out);
         items.iter().for_each(|item| encode(item, with_tags, out));
-    } else if let Ok(map) = value.as_map_ref() {
+    } else if value.is_map()
+        && let Ok(map) = value.as_map_ref()
+    {
         6u8.encode(out);
         (map.len() as u64).encode(out);
         for (name, item) in map.iter() {

@@ -40,7 +40,7 @@ pub(crate) struct Running {
     pub(crate) looked_at: Cell<LookedAt>,
 }
 
-/// The most that the running property has read, which says when its result can be used again.
+/// The most that the running function has read, which says when its result can be used again.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum LookedAt {
     #[default]

@@ -1,5 +1,6 @@
 //! Compiles a script and runs its handlers.
 
+mod handling;
 mod memo;
 mod observing;
 
@@ -16,7 +17,7 @@ use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::say;
 use rhai::{AST, Dynamic, Engine, FuncArgs, INT, Map, OptimizationLevel, Position, Scope};
 
-use self::memo::Memo;
+use self::memo::{Memo, Watched};
 use self::observing::Observer;
 use crate::calls::CallGraph;
 use crate::contract::Contract;
@@ -26,7 +27,6 @@ use crate::functions::{self, Running, number_of};
 use crate::instrument::{self, Markers};
 use crate::interpreter::Interpreter;
 use crate::library::Library;
-use crate::lines;
 use crate::lint::Usage;
 use crate::meter::{Meter, OPERATION};
 use crate::mistake::ScriptError;
@@ -35,7 +35,6 @@ use crate::node_list::NodeList;
 use crate::show::{SHOW, Show};
 use crate::text::{first, start_of};
 use crate::turn::{Effect, Request, Turn};
-use crate::work;
 use crate::working_copy::WorkingCopy;
 
 /// The handler that runs before `start` if the disk is empty.
@@ -65,6 +64,9 @@ pub struct Script {
     states: RefCell<BTreeMap<NodeId, WorkingCopy>>,
     memory: RefCell<WorkingCopy>,
     memo: RefCell<Memo>,
+    watched_states: RefCell<BTreeMap<NodeId, Watched>>,
+    /// The handlers whose result depends only on the state and the input.
+    repeatable: BTreeSet<String>,
     observes: bool,
     reads_disks: bool,
     /// `None` if the observers may read any field of the event.
@@ -133,6 +135,12 @@ impl Script {
         let calls = CallGraph::of(&written);
         let observer = |function: &str| Observer::of(function, &written, &calls);
         let remember = usage.has_hook(&written, REMEMBER, 1).then(|| observer(REMEMBER));
+        let handlers = written.iter_functions().map(|it| it.name).filter(|name| name.starts_with("on_"));
+        let unrepeatable = BTreeSet::from(["now", "random", "any", "shuffle"]);
+        let repeatable = handlers
+            .filter(|name| calls.reached([*name]).is_disjoint(&unrepeatable))
+            .map(str::to_owned)
+            .collect();
         let reads_disks = usage.uses("disks") || usage.uses("crashed");
         let mut script = Self {
             text: text.to_owned(),
@@ -140,6 +148,8 @@ impl Script {
             reads_disks,
             event_fields: Some(BTreeSet::new()),
             memo: RefCell::default(),
+            watched_states: RefCell::default(),
+            repeatable,
             remember,
             properties: names.properties.iter().map(|property| observer(&property.function)).collect(),
             nodes: RefCell::default(),
@@ -283,44 +293,6 @@ impl Script {
             return Ok(Done::default());
         }
         self.handle("on_request", (asked(request),), state, turn)
-    }
-
-    fn handle(
-        &self,
-        function: &str,
-        arguments: impl FuncArgs,
-        state: &mut Data,
-        turn: Turn,
-    ) -> Result<Done, ScriptError> {
-        let mut states = self.states.borrow_mut();
-        let this = states.entry(turn.me).or_default();
-        self.running.borrow_mut().turn = Some(turn);
-        let engine = if lines::are_noted() {
-            self.noting.get_or_init(|| {
-                let (mut engine, _) = language(&self.running, &self.meter);
-                self.contract.register(&mut engine);
-                Interpreter::new(lines::noting(engine))
-            })
-        } else {
-            &self.engine
-        };
-        let inputs = self.contract.inputs(function, state.value());
-        let ended = self.call(engine, function, arguments, this.of(&std::mem::take(state)));
-        let mut running = self.running.borrow_mut();
-        let done =
-            Done { effects: std::mem::take(&mut running.effects), drew: std::mem::take(&mut running.drew) };
-        // Store the state even after an error, so that it can be inspected.
-        let kept = this.commit().map(|kept| *state = kept);
-        work::add(self.meter.used());
-        self.meter.release();
-        let _returned = ended?;
-        kept.and_then(|()| self.contract.check_inputs(function, &inputs, state.value()))
-            // `start` follows in the same step, and may set the other fields.
-            .and_then(
-                |()| if function == FIRST_BOOT { Ok(()) } else { self.contract.check_types(state.value()) },
-            )
-            .map_err(|what| ScriptError::at(start_of(&self.text, function), what))?;
-        Ok(done)
     }
 
     fn call(

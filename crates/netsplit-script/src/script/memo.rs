@@ -1,18 +1,22 @@
-//! The results of earlier calls of the properties, by a digest of what each call could see.
+//! The results of earlier calls of handlers and properties, by a digest of what each call could see.
 //!
 //! Most events change nothing that a property reads, and the runs of a search pass through the same few states again
 //! and again. Like the exhaustive search, this trusts digests of 64 bits.
 
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 use netsplit_sim::encode::Digest;
 
 use crate::data::Data;
 use crate::property::Finding;
+use crate::turn::Effect;
 
-const SLOTS: u64 = 8_192;
-/// A larger memory is not kept, so that the table stays within some megabytes.
-const LARGEST_MEMORY: usize = 400;
+const SLOTS: u64 = 4_096;
+/// A call that leaves more data is not kept, so that the table stays within some megabytes.
+const LARGEST: usize = 400;
+
+const MOST_EFFECTS: usize = 16;
 
 /// What a call has done.
 #[derive(Clone)]
@@ -20,6 +24,29 @@ pub(super) enum Outcome {
     Found(Finding),
     /// `remember` has changed the memory to this.
     Remembered(Data),
+    Handled(Rc<Handled>),
+}
+
+/// What a handler has done.
+pub(super) struct Handled {
+    /// `None` if it is unchanged.
+    pub(super) state: Option<Data>,
+    pub(super) effects: Vec<Effect>,
+    pub(super) work: u64,
+}
+
+impl Handled {
+    fn can_be_kept(&self) -> bool {
+        let mut sizes = self.effects.iter().map(|effect| match effect {
+            Effect::Send { body, .. } => body.size(),
+            // Its values may refer to a computed text.
+            Effect::Say { .. } => usize::MAX,
+            _ => 0,
+        });
+        self.effects.len() <= MOST_EFFECTS
+            && sizes.all(|size| size <= LARGEST)
+            && self.state.as_ref().is_none_or(|state| state.size() <= LARGEST)
+    }
 }
 
 impl Outcome {
@@ -27,7 +54,8 @@ impl Outcome {
     fn can_be_kept(&self) -> bool {
         match self {
             Self::Found(finding) => !matches!(finding, Finding::FailsWithText(_) | Finding::NotChecked(_)),
-            Self::Remembered(memory) => memory.size() <= LARGEST_MEMORY,
+            Self::Remembered(memory) => memory.size() <= LARGEST,
+            Self::Handled(handled) => handled.can_be_kept(),
         }
     }
 }

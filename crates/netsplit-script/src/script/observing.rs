@@ -23,6 +23,7 @@ use crate::text::start_of;
 pub(super) struct Observer {
     /// Tells its calls from those of the other functions in the memo.
     name: Digest,
+    uses_nodes: bool,
     changes_nodes: bool,
     changes_memory: bool,
     /// `None` if it may read any field.
@@ -36,9 +37,12 @@ pub(super) struct Observer {
 impl Observer {
     pub(super) fn of(function: &str, ast: &AST, calls: &CallGraph) -> Self {
         let definition = ast.iter_functions().find(|it| it.name == function && it.params.len() == 1);
+        let parameter = definition.map(|it| it.params[0]);
+        let changes_nodes = !parameter.is_some_and(|it| calls.leaves_unchanged(function, it));
         Self {
             name: Digest::of_bytes(function.as_bytes()),
-            changes_nodes: !definition.is_some_and(|it| calls.leaves_unchanged(function, it.params[0])),
+            uses_nodes: changes_nodes || parameter.is_some_and(|it| calls.reached([function]).contains(it)),
+            changes_nodes,
             changes_memory: !calls.leaves_unchanged(function, "this"),
             reads: Reads::of(function, ast, calls),
             // The result of `remember` is the whole memory.
@@ -56,7 +60,8 @@ impl Observer {
         let (mut watched, mut out) = (self.watched.borrow_mut(), Encoder::default());
         watched.resize_with(1 + scene.states.len(), Watched::default);
         (self.name.0, watched[0].digest(memory, self.memory_fields.as_ref()).0).encode(&mut out);
-        for (state, watched) in scene.states.iter().zip(&mut watched[1..]) {
+        (scene.states.len() as u64).encode(&mut out);
+        for (state, watched) in scene.states.iter().zip(&mut watched[1..]).filter(|_| self.uses_nodes) {
             state.as_ref().map(|state| watched.digest(state, self.fields()).0).encode(&mut out);
         }
         out.finish()
@@ -157,6 +162,9 @@ impl Script {
     }
 
     fn nodes_for(&self, observer: &Observer, scene: &Scene) -> Dynamic {
+        if !observer.uses_nodes {
+            return Dynamic::UNIT;
+        }
         if observer.reads.as_ref().is_some_and(|reads| reads.only_inspects) {
             return self.shared_nodes.borrow_mut().lend(&scene.states);
         }
