@@ -8,7 +8,7 @@ use std::borrow::Borrow;
 use netsplit_words::say;
 use serde::{Deserialize, Serialize};
 
-use crate::history::{History, Operation, Outcome, Request, Value};
+use crate::history::{History, Key, Operation, Outcome, Request, Time, Value};
 use crate::verdict::Verdict;
 
 /// The verdict on one claim.
@@ -53,9 +53,11 @@ pub enum Doubt {
     NoRead,
     /// Nor can a store that never changes.
     NoUpdate,
+    /// Nor one that is never asked for what it has stored.
+    NoReadAfterUpdate,
     /// The claim would be violated if the requests that are stuck failed.
     StillWaiting,
-    /// No request has met a fault that lasts.
+    /// No request has met a fault that lasts, or any of those that have ended.
     UntestedFault,
     /// The run has no value for a measure.
     NothingToMeasure,
@@ -76,7 +78,9 @@ pub struct Answers {
     pub reads: u64,
     /// The operations that were meant to change the state.
     pub updates: u64,
-    /// The answers that show such a change.
+    /// Those of them that succeeded.
+    pub acknowledged: u64,
+    /// The reads that test such a change: they follow one on their key, or return its value.
     pub effects: u64,
 }
 
@@ -155,7 +159,8 @@ impl Evidence {
                 Some(Doubt::NoneAnswered)
             }
             Self::History(Answers { reads: 0, .. }) => Some(Doubt::NoRead),
-            Self::History(Answers { updates: 1.., effects: 0, .. }) => Some(Doubt::NoUpdate),
+            Self::History(Answers { updates: 1.., acknowledged: 0, effects: 0, .. }) => Some(Doubt::NoUpdate),
+            Self::History(Answers { updates: 1.., effects: 0, .. }) => Some(Doubt::NoReadAfterUpdate),
             Self::Checks(0) => Some(Doubt::NotTested),
             _ => None,
         }
@@ -170,8 +175,9 @@ impl Doubt {
             Self::NoneAnswered => say!("no operation was answered, so there is nothing to check"),
             Self::NoRead => say!("no read has been answered"),
             Self::NoUpdate => say!("no write has been answered"),
+            Self::NoReadAfterUpdate => say!("no read has followed a write"),
             Self::StillWaiting => say!("requests were still waiting at the end, and may yet fail"),
-            Self::UntestedFault => say!("no request has met the last fault"),
+            Self::UntestedFault => say!("a fault has met no request"),
             Self::NothingToMeasure => say!("there is nothing to measure"),
             Self::NotTested => say!("nothing put it to the test"),
             Self::Unfinished => say!("the check did not finish"),
@@ -180,14 +186,15 @@ impl Doubt {
 }
 
 impl Answers {
-    /// Counts operations.
+    /// Counts operations, which are in the order of their calls.
     pub fn of(operations: impl IntoIterator<Item = impl Borrow<Operation>>) -> Self {
-        let mut all = Self::default();
-        operations.into_iter().for_each(|operation| all.add(operation.borrow()));
+        let (mut all, mut first_updates) = (Self::default(), Vec::new());
+        operations.into_iter().for_each(|operation| all.add(operation.borrow(), &mut first_updates));
         all
     }
 
-    fn add(&mut self, operation: &Operation) {
+    /// `first_updates` has the time at which each key first had an acknowledged update, by key.
+    fn add(&mut self, operation: &Operation, first_updates: &mut Vec<(Key, Time)>) {
         let (reads, updates) = match operation.request {
             Request::Read => (true, false),
             Request::Cas { .. } | Request::Dequeue | Request::Acquire => (true, true),
@@ -195,11 +202,20 @@ impl Answers {
         };
         self.sent += 1;
         self.updates += u64::from(updates);
-        if let Some((_, Outcome::Ok(result))) = &operation.returned {
-            self.answered += 1;
-            self.reads += u64::from(reads);
-            // A write that has timed out may still show in a read.
-            self.effects += u64::from(updates || result.as_ref().is_some_and(is_written));
+        let Some((ended, Outcome::Ok(result))) = &operation.returned else { return };
+        let place = first_updates.binary_search_by_key(&operation.key, |(key, _)| *key);
+        let follows = place.is_ok_and(|place| first_updates[place].1 <= operation.called);
+        // A write that has timed out may still show in a read, and a compare-and-set says what it has found.
+        let shows_state =
+            result.as_ref().is_some_and(is_written) || matches!(operation.request, Request::Cas { .. });
+        self.answered += 1;
+        self.reads += u64::from(reads);
+        self.acknowledged += u64::from(updates);
+        self.effects += u64::from(reads && (follows || shows_state));
+        match place {
+            Ok(place) if updates => first_updates[place].1 = first_updates[place].1.min(*ended),
+            Err(place) if updates => first_updates.insert(place, (operation.key, *ended)),
+            _ => {}
         }
     }
 
@@ -209,6 +225,7 @@ impl Answers {
         self.answered += other.answered;
         self.reads += other.reads;
         self.updates += other.updates;
+        self.acknowledged += other.acknowledged;
         self.effects += other.effects;
     }
 }

@@ -1,5 +1,6 @@
 //! Prints a verdict, in the page's wording or as JSON.
 
+use std::collections::BTreeSet;
 use std::io::{self, Write};
 
 use netsplit_checkers::evidence::{Doubt, Judgement};
@@ -86,7 +87,16 @@ impl CheckedClaim<'_> {
     }
 
     fn judgement(&self) -> Judgement {
-        Judgement::of_history(&self.case.account.history, self.verdict)
+        use Consistency::{MonotonicReads, MonotonicWrites, ReadYourWrites, WritesFollowReads};
+        let history = &self.case.account.history;
+        let is_of_sessions =
+            matches!(self.claim, ReadYourWrites | MonotonicReads | MonotonicWrites | WritesFollowReads);
+        let mut sessions = BTreeSet::new();
+        let mut session_of_each =
+            history.operations().iter().map(|it| self.case.sessions.0.get(&it.process).ok_or(it.process));
+        // A session guarantee relates two operations of one session.
+        let are_all_alone = is_of_sessions && session_of_each.all(|session| sessions.insert(session));
+        Judgement::of_history(history, self.verdict).unless(are_all_alone, Doubt::NotTested)
     }
 
     /// What the history lacks, if the checker has found no violation in it.

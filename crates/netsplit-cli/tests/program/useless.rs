@@ -9,6 +9,9 @@ use crate::shell::{Called, file_with, netsplit};
 const REGISTER: &str = r#"fn on_request(r) { if r.op == "write" { this.x = r.value; } reply(r, this.x); }"#;
 /// They ask for nothing but a linearizable history.
 const CHECKS: &str = "// CHECKS\nconst SAFE_DESPITE = [\"loss\", \"delay\", \"reordering\"];\nfn finally_true(nodes) { true }\n";
+/// It takes writes for one key and reads for the others, so it never has to show a value.
+const FORGETFUL: &str =
+    r#"fn on_request(r) { if (r.key == "x") == (r.op == "write") { reply(r, ()) } else { refuse(r) } }"#;
 const CHART: &str = "graph LR\nU[Users] --> D[Lambda]\n";
 
 /// One server that runs `code`, and the same idea as a service map.
@@ -23,9 +26,10 @@ struct System {
     passes: &'static [&'static str],
 }
 
-fn systems() -> [System; 9] {
+fn systems() -> [System; 10] {
     let system = |name, code, scenario, map, passes| System { name, code, scenario, map, passes };
     let crash = |at: &str| json!({ "script": [{ "at": at, "do": { "crash": "n1" } }] });
+    let two_keys = json!({ "load": [{ "client": "c1", "rate": 40, "reads": 500_000, "keys": 2 }] });
     // Searches and reviews choose their own faults and length, so they see a healthy system.
     const WITH_OWN_RUNS: &[&str] = &["find", "find-all", "review", "grade"];
     // The history before the crash is a real one.
@@ -56,6 +60,8 @@ fn systems() -> [System; 9] {
             "--set timeout=1ms",
             &[],
         ),
+        // It does serve half of the writes, so they have no outage.
+        system("forgets", FORGETFUL, two_keys, "--set timeout=1ms", &["ask"]),
         system("never answers", "fn on_request(r) {}", json!({}), "--set Lambda.time=50s", &[]),
         system("nobody asks", REGISTER, json!({ "clients": [], "load": [] }), "--rate 0.01", &[]),
         system("ends at once", REGISTER, json!({ "until": "1ms" }), "", WITH_OWN_RUNS),
@@ -104,7 +110,11 @@ const JUDGES: [Judge; 9] = [
         let is_met = |limit| system.call("ask", &format!("--of writes --require {limit}")).code == 0;
         ["p99.9<200ms", "failed<=0%", "outage<1s"].into_iter().any(is_met)
     }),
-    ("sweep", "sweep", |system| system.call("sweep", "--seeds 1..2").out.contains(",ok,")),
+    ("sweep", "sweep", |system| {
+        let table = system.call("sweep", "--seeds 1..2").out;
+        let rows = Vec::from_iter(table.lines().filter(|line| !line.starts_with('#')));
+        rows[0].split(',').zip(rows[1].split(',')).any(|cell| cell == ("linearizable", "ok"))
+    }),
     ("limit", "sweep", |system| {
         let until = system.scenario()["until"].as_str().expect("a time").to_owned();
         let options = format!("--vary nodes=1 --seeds 1..2 --until {until} --measure failed --limit 0.01%");

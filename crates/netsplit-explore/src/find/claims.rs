@@ -17,6 +17,8 @@ use super::goal::Goal;
 pub(super) struct Tested {
     /// The runs that have reached their end.
     pub(super) runs: u64,
+    /// Those in which a server has led or stood for election, if the goal is about that.
+    pub(super) elections: u64,
     /// The operations of the histories that were checked.
     pub(super) answers: Answers,
     /// The properties that could have failed in any of them, by position.
@@ -26,6 +28,7 @@ pub(super) struct Tested {
 impl Tested {
     pub(super) fn merge(&mut self, other: Self) {
         self.runs += other.runs;
+        self.elections += other.elections;
         self.answers.merge(other.answers);
         self.properties.extend(other.properties);
     }
@@ -38,7 +41,7 @@ pub(super) struct Claim {
     pub(super) needs: Needs,
     /// The properties of a built-in protocol cover all its features, which few scenarios use. A claim that the user
     /// has made or asked for must pass.
-    is_required: bool,
+    pub(super) is_required: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,6 +51,7 @@ pub(super) enum Needs {
     History,
     Writes,
     Answers,
+    Elections,
     Runs,
 }
 
@@ -75,22 +79,26 @@ impl Claim {
                 properties.map(|(_, it)| it).find(|it| it.name == *name).map_or(Needs::Runs, |it| it.needs)
             }
             Goal::Inconsistent(_) | Goal::StaleRead => Needs::History,
-            Goal::LostWrite => Needs::Writes,
+            Goal::LostWrite if run.facts().shows_replicas() => Needs::Writes,
+            // Only a later read can show the loss.
+            Goal::LostWrite => Needs::History,
             Goal::NoProgress => Needs::Answers,
+            Goal::TwoLeaders | Goal::SplitVote => Needs::Elections,
             _ => Needs::Runs,
         };
         vec![Self { name: want.to_owned(), needs, is_required: true }]
     }
 
-    fn evidence(&self, Tested { runs, answers, properties }: &Tested) -> Evidence {
+    fn evidence(&self, Tested { runs, elections, answers, properties }: &Tested) -> Evidence {
         match self.needs {
             _ if *runs == 0 => Evidence::Checks(0),
             Needs::Safety(index) | Needs::Liveness(index) => {
                 Evidence::Checks(properties.contains(&index).into())
             }
             Needs::History => Evidence::History(*answers),
-            Needs::Writes => Evidence::Requests { sent: answers.updates, counted: answers.effects },
+            Needs::Writes => Evidence::Requests { sent: answers.updates, counted: answers.acknowledged },
             Needs::Answers => Evidence::Requests { sent: answers.sent, counted: answers.answered },
+            Needs::Elections => Evidence::Checks(*elections),
             Needs::Runs => Evidence::Checks(*runs),
         }
     }
@@ -101,10 +109,10 @@ impl Claim {
 pub struct Verdicts(Vec<(Claim, Judgement)>);
 
 impl Verdicts {
-    pub(super) fn of<'a>(claims: impl IntoIterator<Item = &'a Claim>, tested: &Tested) -> Self {
+    pub(super) fn of(claims: &[Claim], tested: &Tested) -> Self {
         Self(
             claims
-                .into_iter()
+                .iter()
                 .map(|claim| (claim.clone(), Judgement::unviolated(claim.evidence(tested))))
                 .collect(),
         )

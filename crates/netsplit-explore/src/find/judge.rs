@@ -104,6 +104,13 @@ impl Judge {
     pub(super) fn at_end(&mut self, run: &dyn Run, scenario: &Scenario) -> Option<Met> {
         self.tested.runs += 1;
         self.note_properties(run, scenario);
+        if matches!(self.goal, Goal::TwoLeaders | Goal::SplitVote) {
+            let facts = run.facts();
+            let is_meant =
+                |role| facts.is_leader(role) || self.goal == Goal::SplitVote && facts.is_candidate(role);
+            let mut roles = run.topology().servers().flat_map(|id| run.roles(id));
+            self.tested.elections += u64::from(roles.any(|(_, role)| is_meant(*role)));
+        }
         if matches!(self.goal, Goal::StaleRead | Goal::LostWrite | Goal::NoProgress) {
             self.tested
                 .answers

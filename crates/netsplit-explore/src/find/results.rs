@@ -132,10 +132,11 @@ impl Results {
         Verdicts::of(&self.claims, &self.tested)
     }
 
-    /// Whether clients sent reads, or writes, and no run answered any of them.
+    /// Whether clients sent what could test their history, and no run answered enough of it.
     pub(crate) fn has_ignored_requests(&self) -> bool {
-        let Answers { sent, reads, updates, effects, .. } = self.tested.answers;
-        sent > updates && reads == 0 || updates > 0 && effects == 0
+        let Answers { sent, reads, updates, acknowledged, effects, .. } = self.tested.answers;
+        let has_reads = sent > updates;
+        if updates == 0 { has_reads && reads == 0 } else { effects == 0 && (has_reads || acknowledged == 0) }
     }
 
     /// Says what a search without a finding has tried, and what it has not.

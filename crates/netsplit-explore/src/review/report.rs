@@ -109,7 +109,10 @@ impl Review {
 
     /// Whether the runs could have lost a write.
     pub fn stores_writes(&self, report: &Report) -> bool {
-        self.gets_writes(report, |part| part.kind == Kind::Database || part.kind.is_asynchronous())
+        self.gets_writes(report, |part| match part.kind {
+            Kind::Topic => !part.calls.is_empty(),
+            kind => kind == Kind::Database || kind.is_asynchronous(),
+        })
     }
 
     /// Whether they could have charged anybody.

@@ -36,7 +36,7 @@ fn cell(point: &PointResults, measure: Measure) -> Cell {
             }
             let doubt =
                 whole.doubt(measure).filter(|it| matches!(it, Doubt::NoneAnswered | Doubt::UntestedFault));
-            warnings.extend(doubt.map(|doubt| doubt.reason().to_owned()));
+            warnings.extend(doubt.map(|doubt| say!("inconclusive, since {why}", why = doubt.reason())));
             if doubt.is_some() || whole.pooled.asked() == 0 {
                 // Such a point must not count as one within a limit.
                 estimate.strict = estimate.strict.filter(|value| value.is_infinite());

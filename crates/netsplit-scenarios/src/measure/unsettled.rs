@@ -2,9 +2,12 @@
 
 use netsplit_sim::availability::{StreamReport, Verdict};
 use netsplit_sim::telemetry::Group;
-use netsplit_sim::time::SimTime;
+use netsplit_sim::time::{SimDuration, SimTime};
 
-use super::{Measurements, Period, Selection};
+use super::{FaultPeriod, Measurements, Period, Selection};
+
+/// A shorter fault cannot cause an outage by itself, and may well fall between two requests.
+const SHORTEST_FAULT: SimDuration = SimDuration::from_millis(100);
 
 impl Measurements {
     /// The start of the latest fault that lasts. One that begins as the run ends is no part of it.
@@ -29,8 +32,17 @@ impl Measurements {
             .is_some_and(|from| self.streams(selection).all(|it| it.latest_served < Some(from)))
     }
 
-    /// Whether such a fault is part of the period, and has not even stalled or failed a request.
+    /// Whether the period's result says nothing about its faults.
     pub(super) fn has_untested_fault(&self, selection: &Selection, period: Period) -> bool {
+        let counts = |fault: &FaultPeriod| fault.to.unwrap_or(self.now).since(fault.from) >= SHORTEST_FAULT;
+        let mut begun = (0..self.faults.len()).filter(|fault| counts(&self.faults[*fault])).peekable();
+        let has_faults = period == Period::Whole && begun.peek().is_some();
+        has_faults && begun.all(|fault| self.summary(selection, Period::During(fault)).asked() == 0)
+            || self.ends_with_untested_fault(selection, period)
+    }
+
+    /// Whether a fault that lasts is part of the period, and has not even stalled or failed a request.
+    fn ends_with_untested_fault(&self, selection: &Selection, period: Period) -> bool {
         let is_included = match period {
             Period::Whole => true,
             Period::During(fault) => self.faults[fault].to.is_none(),

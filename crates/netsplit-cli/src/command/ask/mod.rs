@@ -14,7 +14,7 @@ use netsplit_sim::describe::graph::MapRun;
 use netsplit_sim::limits;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
-use netsplit_view::metrics::answers::{Answers, Phase, Question, Report, Split};
+use netsplit_view::metrics::answers::{Answers, Operations, Phase, Question, Report, Split};
 use netsplit_view::stage::regions::OUTAGE;
 
 use crate::arguments::{AskArguments, PHASE};
@@ -161,6 +161,15 @@ fn question(arguments: &AskArguments, answers: &Answers) -> Result<Question> {
 fn conclude(answer: &Answer<'_>, err: &mut dyn Write) -> Result<Exit> {
     if answer.results.has_violation() {
         writeln!(err, "netsplit: a property of the protocol was violated; `netsplit sweep` shows which one")?;
+    }
+    let failed = |operations| answer.answers.figures(&Question { operations, ..answer.question }).unanswered;
+    let others = failed(Operations::All) - failed(answer.question.operations);
+    if others > 0 && !answer.checked.is_empty() {
+        let kind = answer.question.operations.title().to_lowercase();
+        writeln!(
+            err,
+            "netsplit: the requirements cover only {kind}, and {others} other requests failed; add --of all"
+        )?;
     }
     let unmet = Vec::from_iter(answer.checked.iter().filter(|(_, checked)| !checked.is_met()));
     for (_, checked) in &unmet {

@@ -137,6 +137,7 @@ impl Exhaustive {
             runs: 1,
             answers: self.pass.system.answers,
             properties: safety.collect(),
+            elections: 0,
         });
         self.running.extend(&self.pass.system.cache.running_timers);
         self.fired.extend(&self.pass.system.cache.fired_timers);
@@ -186,15 +187,14 @@ impl Exhaustive {
         })
     }
 
-    /// What the complete passes have shown. Liveness is not checked, nor a history if the user has ruled out requests.
+    /// What the complete passes have shown. Liveness is not checked, and the user may rule out requests.
     pub fn verdicts(&self) -> Verdicts {
-        let is_only_claim = self.search.claims.len() == 1;
-        let claims = self.search.claims.iter().filter(|claim| match claim.needs {
-            Needs::Liveness(_) => false,
-            Needs::History => self.given.requests != Some(0) || is_only_claim,
-            _ => true,
-        });
-        Verdicts::of(claims, &self.tested)
+        let mut claims = self.search.claims.clone();
+        claims.retain(|claim| !matches!(claim.needs, Needs::Liveness(_)));
+        for history in claims.iter_mut().filter(|claim| claim.needs == Needs::History) {
+            history.is_required &= self.given.requests != Some(0);
+        }
+        Verdicts::of(&claims, &self.tested)
     }
 
     /// The verdict on the search as a whole.
@@ -280,8 +280,6 @@ impl Exhaustive {
                 "No violation of safety in any schedule with {bounds} ({states, plural, one {# state} other {# states}}).",
                 bounds, states = grouped(self.states()))));
         }
-        sentences
-            .push(say!("No server stayed down or lost a write, and liveness was not checked.").to_owned());
         sentences.extend(match self.draws() {
             DrawCoverage::EveryValue => Some(say!("Random draws took every value.").to_owned()),
             DrawCoverage::Ends => Some(say!(
@@ -290,6 +288,8 @@ impl Exhaustive {
             )),
             DrawCoverage::Irrelevant | DrawCoverage::Incomplete => None,
         });
+        sentences
+            .push(say!("No server stayed down or lost a write, and liveness was not checked.").to_owned());
         sentences.extend(self.coverage.sentence());
         sentences.join(" ")
     }

@@ -71,7 +71,8 @@ pub fn value(measure: Measure, cell: &Cell) -> String {
         Cell::Invalid(_) => say!("invalid").to_owned(),
         Cell::Measured(estimate) => match estimate.value {
             Some(value)
-                if estimate.waiting.is_some() && (measure.is_latency() || measure.name() == "failed") =>
+                if estimate.waiting.is_some()
+                    && (measure.is_latency() || matches!(measure.name(), "failed" | "outage")) =>
             {
                 ["≥ ", &rounded(value, measure.unit())].concat()
             }
