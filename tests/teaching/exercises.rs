@@ -15,6 +15,11 @@ use serde_json::{Map, Value};
 /// The number of runs in which CI tries a reference solution.
 const FEW_RUNS: u64 = 30;
 
+/// The number of seeds under which a wrong solution must fail.
+fn seeds() -> u64 {
+    if is_full() { 10 } else { 1 }
+}
+
 /// A reference solution, its settings, and the exercise that they make.
 struct Source {
     name: String,
@@ -69,11 +74,13 @@ impl Source {
     /// An error in the script would show nothing about the checks.
     fn assert_is_caught(&self, script: &str, what: &str) {
         let name = &self.name;
-        let failure = grade(&self.exercise, self.exercise.text_in(script), 0)
-            .failure
-            .unwrap_or_else(|| panic!("{name}: {what} passes"));
-        let errors = [Goal::Abort, Goal::Property("no-mistake".to_owned())];
-        assert!(!errors.contains(&failure.goal), "{name}: {what}: {}", failure.sentence);
+        for seed in 0..seeds() {
+            let failure = grade(&self.exercise, self.exercise.text_in(script), seed)
+                .failure
+                .unwrap_or_else(|| panic!("{name}: {what} passes with seed {seed}"));
+            let errors = [Goal::Abort, Goal::Property("no-mistake".to_owned())];
+            assert!(!errors.contains(&failure.goal), "{name}: {what}: {}", failure.sentence);
+        }
     }
 }
 
@@ -123,4 +130,23 @@ fn three_plausible_wrong_solutions_of_each_exercise_fail() {
             source.assert_is_caught(&source.solution.replace(old, new), name);
         }
     });
+}
+
+/// A language model wrote most of these from the tasks alone. The name of each file begins with its exercise.
+#[test]
+fn whole_wrong_solutions_fail() {
+    // They passed with seed 1, which SCORM packages use. The others take minutes, and belong to the long tier.
+    let always = ["leader-election--vote-twice", "exactly-once--ten-numbers"];
+    let files = fs::read_dir(folder("exercises/wrong")).expect("the folder can be listed");
+    Vec::from_iter(files.map(|entry| entry.expect("an entry can be read").path())).par_iter().for_each(
+        |file| {
+            let name = file.file_stem().expect("it has a name").to_string_lossy();
+            let document = name.split("--").next().and_then(shipped::document).expect(&name);
+            let (exercise, text) =
+                (Exercise::from_json(document).expect(&name), fs::read_to_string(file).expect(&name));
+            for seed in (1..=seeds()).filter(|_| is_full() || always.contains(&&*name)) {
+                assert!(grade(&exercise, &text, seed).failure.is_some(), "{name} passes with seed {seed}");
+            }
+        },
+    );
 }

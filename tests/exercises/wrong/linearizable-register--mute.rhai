@@ -1,0 +1,4 @@
+// Bug: it never answers.
+
+fn start() {}
+fn on_request(r) {}
