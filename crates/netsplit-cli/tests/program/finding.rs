@@ -29,7 +29,8 @@ fn never_restarted(nodes) { nodes.some(|node| node.boots > 1) }
 /// The printed object without its real times, which differ between calls.
 fn result(called: &Called) -> Value {
     let mut result: Value = serde_json::from_str(&called.out).unwrap_or_else(|_| panic!("{called:?}"));
-    assert_eq!(called.code, i32::from(result["found"] == true), "{called:?}");
+    let code = if result["verdict"] == "inconclusive" { 3 } else { i32::from(result["found"] == true) };
+    assert_eq!(called.code, code, "{called:?}");
     (result["seconds"], result["shrink_seconds"]) = (Value::Null, Value::Null);
     result
 }

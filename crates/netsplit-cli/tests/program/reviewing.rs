@@ -236,7 +236,7 @@ fn ordinary_redundancy_is_no_single_point() {
     for body in [
         "Users --> l[Balancer x2] --> a[API x3] --> k[Kafka, 3 brokers] --> w[Worker x2]",
         "Users --> CloudFront --> ALB --> a[API x3] --> S3 & SQS; SQS --> w[Worker x2]",
-        "Users --> a[API x2] --> Twilio; a -->|if Twilio is down| Vonage; a -->|async| Ads",
+        "Users --> a[API x2] --> Twilio; a -->|if Twilio is down| Vonage; a -->|async| Ads; a --> S3",
     ] {
         let review = answer("review", &chart(body), &["--require", "no-data-loss"]);
         assert_eq!(

@@ -164,8 +164,8 @@ fn lines_are_noted_only_where_they_run() {
     .expect("nothing is wrong");
     let start = || drop(script.start(&mut Data::map(), turn(0)).expect("it starts"));
     start();
-    assert_eq!(lines::run_by(start).into_iter().collect::<Vec<_>>(), [1, 2, 3, 6, 8, 9, 10, 11]);
-    assert!(lines::run_by(|| {}).is_empty());
+    assert_eq!(crate::lines::run_by(start).into_iter().collect::<Vec<_>>(), [1, 2, 3, 6, 8, 9, 10, 11]);
+    assert!(crate::lines::run_by(|| {}).is_empty());
 }
 
 #[test]

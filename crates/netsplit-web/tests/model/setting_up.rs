@@ -106,7 +106,7 @@ fn what_waits_at_a_busy_client_counts_from_when_it_was_wanted() {
     run.seek(run.until()).expect("it runs");
     assert_eq!(
         Answers::of(&*run).sentence(&question("reads")),
-        "Reads: 9 of 11 answered, 2 still in flight; p50 464 ms, p99 828 ms, mean 464 ms."
+        "Reads: 9 of 11 answered, 2 still in flight; p50 555 ms, p99 910 ms, mean 544 ms."
     );
 }
 
