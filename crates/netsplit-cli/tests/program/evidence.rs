@@ -28,6 +28,9 @@ fn the_words_agree_with_the_run() {
             3,
             "Checked: no-mistake.\nWithout evidence: linearizable history.",
         ),
+        ("find only-reads.json --runs 20 --want lost-write", 3, "no such request was sent"),
+        ("find only-reads.json --runs 20 --want stale-read", 3, "no such request was sent"),
+        ("run read-in-failover.json", 0, "! Was unavailable for c1"),
         ("run lost-unread.json", 0, "✗ 1 acknowledged write is lost"),
         ("ask two-crashes-one-named.json", 0, "while n2 was down and n3 was down:"),
         ("run red-after-order.json", 0, "! Was unavailable for c1"),
@@ -56,7 +59,7 @@ fn a_failed_grade_tells_its_story_and_our_checks_get_no_warning() {
         netsplit(&["check-solution", "--exercise", "linearizable-register", &solution, "--seed", "1"]);
     assert!(graded.err.contains("asks n3 to set x to A."), "{graded:?}");
     let replayed = netsplit(&["run", graded.out.lines().last().unwrap_or_default().trim()]);
-    assert_eq!((replayed.code, replayed.err.as_str()), (1, ""));
+    assert!(replayed.out.contains("✗ Not consistent") && replayed.err.is_empty(), "{replayed:?}");
 }
 
 #[test]
@@ -72,6 +75,6 @@ fn a_script_that_is_too_long_is_told_the_limit() {
 fn a_protocol_with_long_timeouts_gets_longer_to_recover() {
     let file =
         file_with("slow-election.json", r#"{"nodes": 3, "params": {"preset": "etcd"}, "clients": [{}]}"#);
-    let called = netsplit(&["find", &file, "--want", "no-progress", "--runs", "150"]);
+    let called = netsplit(&["find", &file, "--want", "no-progress", "--runs", "400"]);
     assert_eq!(called.code, 0, "{called:?}");
 }

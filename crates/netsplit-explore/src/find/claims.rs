@@ -49,6 +49,8 @@ pub(super) enum Needs {
     Safety(u16),
     Liveness(u16),
     History,
+    /// A history that also has writes.
+    ReadsOfWrites,
     Writes,
     Answers,
     Elections,
@@ -78,10 +80,10 @@ impl Claim {
             Goal::Property(name) => {
                 properties.map(|(_, it)| it).find(|it| it.name == *name).map_or(Needs::Runs, |it| it.needs)
             }
-            Goal::Inconsistent(_) | Goal::StaleRead => Needs::History,
+            Goal::Inconsistent(_) => Needs::History,
             Goal::LostWrite if run.facts().shows_replicas() => Needs::Writes,
-            // Only a later read can show the loss.
-            Goal::LostWrite => Needs::History,
+            // Without a view of the replicas, only a later read can show a loss.
+            Goal::LostWrite | Goal::StaleRead => Needs::ReadsOfWrites,
             Goal::NoProgress => Needs::Answers,
             Goal::TwoLeaders | Goal::SplitVote => Needs::Elections,
             _ => Needs::Runs,
@@ -95,7 +97,8 @@ impl Claim {
             Needs::Safety(index) | Needs::Liveness(index) => {
                 Evidence::Checks(properties.contains(&index).into())
             }
-            Needs::History => Evidence::History(*answers),
+            Needs::ReadsOfWrites if answers.updates == 0 => Evidence::Requests { sent: 0, counted: 0 },
+            Needs::History | Needs::ReadsOfWrites => Evidence::History(*answers),
             Needs::Writes => Evidence::Requests { sent: answers.updates, counted: answers.acknowledged },
             Needs::Answers => Evidence::Requests { sent: answers.sent, counted: answers.answered },
             Needs::Elections => Evidence::Checks(*elections),
