@@ -205,7 +205,12 @@ async fn every_trace_is_what_the_command_line_writes_and_is_read_back() {
             let name = kept.to_str().expect("plain");
             match format {
                 "trace" => assert!(in_the_terminal(&["replay", name]).contains("same"), "it is replayed"),
-                "edn" => assert!(in_the_terminal(&["check", name]).contains("violation"), "it is judged"),
+                "edn" => {
+                    // The run has only written by this step, so its history supports no pass.
+                    let judged = in_the_terminal(&["check", name]);
+                    assert!(judged.contains("3 operations of 2 processes, 1 fault"), "{judged}");
+                    assert!(judged.contains("unknown: no read has been answered"), "{judged}");
+                }
                 _ => {}
             }
         }
