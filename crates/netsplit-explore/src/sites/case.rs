@@ -97,7 +97,8 @@ impl Layout {
         self.losses().chain(cuts).chain(links).chain(doubles).collect()
     }
 
-    /// Each place of the leader, or enough choices of the further server that one of them has a replica of the key.
+    /// Each place of the leader, or enough choices of the further server to include one with a replica of the key and,
+    /// if the site has any, one without. Otherwise the row would depend on where that key happens to be.
     pub(super) fn cases(&self, failure: Failure) -> Vec<Case> {
         let second = if let Failure::LostWithServer(_, second) = failure { second } else { None };
         match (self.system, second) {
@@ -106,7 +107,9 @@ impl Layout {
                 (0..self.sites.len()).map(|site| Case { failure, leader: Some(site), server }).collect()
             }
             (System::Cassandra { .. }, Some(site)) => {
-                let servers = self.servers_of(site).skip(usize::from(self.sites[site].factor()) - 1);
+                let (all, with) = (self.sites[site].servers, self.sites[site].factor());
+                let enough = if with == all { 1 } else { with.max(all - with) + 1 };
+                let servers = self.servers_of(site).skip(usize::from(all - enough));
                 servers.map(|id| Case { failure, leader: None, server: Some(id) }).collect()
             }
             (System::Cassandra { .. }, None) => vec![Case { failure, leader: None, server: None }],

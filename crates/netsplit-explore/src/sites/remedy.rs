@@ -7,7 +7,7 @@ use netsplit_sim::time::SimDuration;
 
 use super::layout::{Layout, System};
 use super::report::Latency;
-use crate::levels::Level;
+use crate::levels::{Level, REPLICAS};
 
 /// A change that runs have confirmed.
 #[derive(Clone, Debug)]
@@ -27,14 +27,14 @@ impl Layout {
         let System::Cassandra { .. } = self.system else { return Vec::from_iter(self.rearranged()) };
         let mut of_levels =
             [Level::Quorum, Level::LocalQuorum].into_iter().map(|level| self.with_failing_levels_at(level));
-        let Some(first) = of_levels.find(Self::should_survive) else {
-            // Only a single site is past helping by its levels.
-            return Vec::from_iter(self.rearranged().or_else(|| self.with_majorities().rearranged()));
+        // Only a single site is past helping by its levels.
+        let Some(first) = of_levels.find(Self::should_survive).or_else(|| self.rearranged()) else {
+            return Vec::from_iter(self.with_majorities());
         };
         let mut risks =
             [Self::can_be_stale, Self::can_lose_any_write].into_iter().filter(|risk| risk(&first));
-        match risks.clone().next().and_then(|_| self.with_majorities().rearranged()) {
-            Some(second) if second.sites == self.sites && risks.any(|risk| !risk(self)) => vec![second],
+        match risks.clone().next().and_then(|_| self.with_majorities()) {
+            Some(second) if second.counts() == self.counts() && risks.any(|risk| !risk(self)) => vec![second],
             second => [first].into_iter().chain(second).collect(),
         }
     }
@@ -43,11 +43,16 @@ impl Layout {
         Self { system: System::Cassandra { write, read }, ..self.clone() }
     }
 
-    /// With the usual replication factors, since uneven ones would have to be made up for with servers.
-    fn with_majorities(&self) -> Self {
-        let mut layout = self.with_levels([Level::Quorum; 2]);
-        layout.sites.iter_mut().for_each(|site| site.replicas = None);
-        layout
+    /// The layout that survives at `QUORUM`. Evening out the replication factors needs no machine, so it comes first.
+    fn with_majorities(&self) -> Option<Self> {
+        let capped = |most: u8| {
+            let mut layout = self.with_levels([Level::Quorum; 2]);
+            for site in &mut layout.sites {
+                site.replicas = (most < site.servers.min(REPLICAS)).then_some(most);
+            }
+            layout
+        };
+        (1..=REPLICAS).rev().map(capped).find(Self::should_survive).or_else(|| capped(REPLICAS).rearranged())
     }
 
     fn with_failing_levels_at(&self, instead: Level) -> Self {

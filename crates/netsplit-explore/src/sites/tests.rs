@@ -90,6 +90,8 @@ fn the_changes_to_try_are_the_usual_advice() {
             &["3+3,cassandra,w:LOCAL_QUORUM,r:LOCAL_QUORUM,rf:3+1", "3+3+1,cassandra"],
         ),
         ("3+3,cassandra,w:QUORUM,r:ONE", &["3+3,cassandra,w:LOCAL_QUORUM,r:ONE", "3+3+1,cassandra"]),
+        ("3,cassandra,w:ONE,r:ONE", &["2+1,cassandra,w:ONE,r:ONE", "1+1+1,cassandra"]),
+        ("3+2+1,cassandra,rf:3+1+1", &["3+2+1,cassandra,rf:2+2+1"]),
     ] {
         assert_eq!(Vec::from_iter(layout(item).candidates().iter().map(Layout::item)), changed, "{item}");
     }
@@ -151,6 +153,17 @@ fn a_further_server_fails_the_keys_that_it_has_a_replica_of() {
     let failure = Failure::LostWithServer(0, Some(1));
     let row = &report("1+4,cassandra,w:LOCAL_QUORUM,r:ONE,rf:1+2", &[failure]).rows[0];
     assert!(row.writes.served.is_empty() && row.reads.served == [1], "{row:?}");
+}
+
+#[test]
+fn a_further_server_matters_equally_at_equal_sites() {
+    let failures = [Failure::LostWithServer(0, Some(1)), Failure::LostWithServer(1, Some(0))];
+    let rows = report("3+3,cassandra,w:LOCAL_QUORUM,r:LOCAL_QUORUM,rf:2+2", &failures).rows;
+    // The keys without a replica on that server are still served.
+    assert_eq!(
+        Vec::from_iter(rows.iter().map(|row| &row.writes.sometimes[..])),
+        [[(1, vec![])], [(0, vec![])]]
+    );
 }
 
 #[test]
