@@ -31,7 +31,14 @@ fn only_a_requirement_fails_a_job() {
 #[test]
 fn a_change_names_the_replicas_if_they_are_part_of_it() {
     let out = call("sites 2+2,cassandra,rf:2+1").out;
-    assert!(out.contains("for 2+2+1 on 3 sites and keep 2+2+1 replicas."), "{out}");
+    assert!(out.contains("for 2+2+1 on 3 sites and set the replication factors to 2+2+1."), "{out}");
+}
+
+#[test]
+fn a_change_names_the_sites_if_the_user_has() {
+    let out = call("sites East:2+West:1").out;
+    assert!(out.contains("for East:1+West:1+C:1 on 3 sites."), "{out}");
+    assert!(out.contains("East and the only server of West are lost"), "{out}");
 }
 
 #[test]

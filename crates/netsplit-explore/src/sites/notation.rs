@@ -108,10 +108,7 @@ impl Layout {
 
     /// The value of a link's item `sites`, without what goes without saying.
     pub fn item(&self) -> String {
-        let is_unnamed =
-            self.sites.iter().enumerate().all(|(place, site)| site.name.as_bytes() == [b'A' + place as u8]);
-        let named = |site: &Site| format!("{}:{}", percent::encode(&site.name), site.servers);
-        let mut parts = vec![if is_unnamed { self.counts() } else { self.listed(named) }];
+        let mut parts = vec![self.named_counts(percent::encode)];
         if let System::Cassandra { write, read } = self.system {
             parts.push(self.system.name().to_lowercase());
             let levels = [("w", write), ("r", read)].into_iter().filter(|(_, level)| *level != Level::Quorum);
@@ -131,6 +128,14 @@ impl Layout {
     /// `3+2`.
     pub fn counts(&self) -> String {
         self.listed(|site| site.servers.to_string())
+    }
+
+    /// `East:3+West:2`, or `3+2` if the sites have no names of their own.
+    pub(super) fn named_counts(&self, written: fn(&str) -> String) -> String {
+        let is_unnamed =
+            self.sites.iter().enumerate().all(|(place, site)| site.name.as_bytes() == [b'A' + place as u8]);
+        let named = |site: &Site| format!("{}:{}", written(&site.name), site.servers);
+        if is_unnamed { self.counts() } else { self.listed(named) }
     }
 
     /// The round trip.

@@ -109,6 +109,11 @@ impl Layout {
             Failure::LinkCut(one, other) => {
                 say!("{one} and {other} are cut apart", one = self.name(one), other = self.name(other))
             }
+            Failure::LostWithServer(site, Some(other)) if self.sites[other].servers == 1 => say!(
+                "{site} and the only server of {other} are lost",
+                site = self.name(site),
+                other = self.name(other)
+            ),
             Failure::LostWithServer(site, Some(other)) => {
                 say!(
                     "{site} and a server of {other} are lost",
@@ -192,12 +197,13 @@ impl Layout {
             steps.push(say!("{added, plural, one {add one server} other {add # servers}}", added));
         }
         if !steps.is_empty() {
-            let (change, counts, sites) = (joined(&steps), new.counts(), new.sites.len());
+            let (change, counts, sites) = (joined(&steps), new.named_counts(str::to_owned), new.sites.len());
             steps = vec![say!("{change}, for {counts} on {sites} sites", change, counts, sites)];
         }
-        let has_own = self.system != System::Etcd && self.sites.iter().any(|site| site.replicas.is_some());
+        let has_own = self.system != System::Etcd
+            && self.sites.iter().chain(&new.sites).any(|site| site.replicas.is_some());
         if has_own && self.copies() != new.copies() {
-            steps.push(say!("keep {replicas} replicas", replicas = new.factors_text()));
+            steps.push(say!("set the replication factors to {replicas}", replicas = new.factors_text()));
         }
         let ([old_write, old_read], [write, read]) =
             (self.levels().map(Level::name), new.levels().map(Level::name));
@@ -214,10 +220,10 @@ impl Layout {
     /// What a layout that survives does not promise.
     fn caveat(&self) -> Option<&'static str> {
         match (self.can_be_stale(), self.can_lose_any_write()) {
-            (true, true) => {
-                Some(say!("But a read can be stale, and a lost site can take acknowledged writes with it."))
-            }
-            (true, false) => Some(say!("But a read can be stale.")),
+            (true, true) => Some(say!(
+                "But a read can be stale even without a failure, and a lost site can take acknowledged writes with it."
+            )),
+            (true, false) => Some(say!("But a read can be stale even without a failure.")),
             (false, true) => Some(say!("But a lost site can take acknowledged writes with it.")),
             (false, false) => None,
         }
