@@ -88,6 +88,15 @@ fn ask_and_sweep_take_uneven_sites_and_a_first_leader() {
 }
 
 #[test]
+fn a_sweep_takes_the_first_leader_by_name_or_by_number() {
+    let sweep = "sweep raft/playground --set preset=etcd-3.6 --sites 3+2 --rate 20 --crash B --seeds 0..1 --until 20s";
+    let [named, numbered, other] = ["n1,n4", "1,4", "1,2"]
+        .map(|leaders| call(&format!("{sweep} --vary first_leader={leaders} --measure outage")));
+    assert_eq!((named.code, &named.out), (0, &numbered.out), "{named:?}");
+    assert_ne!(named.out, other.out);
+}
+
+#[test]
 fn a_small_site_of_cassandra_gets_no_more_replicas_than_servers() {
     let line = "ask quorum-replication/lab-cassandra --set preset=cassandra-5 --set write_level=ALL --sites 3+1 --rate 20";
     assert_eq!(call(&format!("{line} --until 5s --require failed<1%")).code, 0);

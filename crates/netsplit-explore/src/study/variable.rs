@@ -115,10 +115,15 @@ impl Variable {
         }
     }
 
-    /// A list of values, with numbers for the names of choices.
+    /// A list of values, with numbers for the names of choices and of servers.
     pub(super) fn numbered(&self, values: &str) -> Result<String, BadStudy> {
         let number = |value: &str| match self.choices.iter().position(|name| *name == value.trim()) {
             Some(at) => Ok(at.to_string()),
+            None if self.name == presets::FIRST_LEADER
+                && let Some(number) = presets::server_number(value.trim()) =>
+            {
+                Ok(number.to_string())
+            }
             None if self.choices.is_empty() || !value.contains(char::is_alphabetic) => Ok(value.to_owned()),
             None => Err(BadStudy::UnknownChoice {
                 text: value.chars().take(60).collect(),
