@@ -43,16 +43,27 @@ impl Layout {
         Self { system: System::Cassandra { write, read }, ..self.clone() }
     }
 
-    /// The layout that survives at `QUORUM`. Evening out the replication factors needs no machine, so it comes first.
+    /// The layout that survives at `QUORUM`. It starts from the usual replication factors, since uneven ones would have
+    /// to be made up for with servers.
     fn with_majorities(&self) -> Option<Self> {
+        let mut layout = self.with_levels([Level::Quorum; 2]);
+        layout.sites.iter_mut().for_each(|site| site.replicas = None);
+        layout.rearranged()
+    }
+
+    /// Itself, and for Cassandra then with ever fewer replicas at the sites that have the most.
+    fn evened_out(&self) -> impl Iterator<Item = Self> {
         let capped = |most: u8| {
-            let mut layout = self.with_levels([Level::Quorum; 2]);
-            for site in &mut layout.sites {
-                site.replicas = (most < site.servers.min(REPLICAS)).then_some(most);
-            }
+            let mut layout = self.clone();
+            layout
+                .sites
+                .iter_mut()
+                .filter(|site| site.factor() > most)
+                .for_each(|site| site.replicas = Some(most));
             layout
         };
-        (1..=REPLICAS).rev().map(capped).find(Self::should_survive).or_else(|| capped(REPLICAS).rearranged())
+        let caps = (1..REPLICAS).rev().filter(|_| self.system != System::Etcd);
+        [self.clone()].into_iter().chain(caps.map(capped))
     }
 
     fn with_failing_levels_at(&self, instead: Level) -> Self {
@@ -61,14 +72,17 @@ impl Layout {
         )
     }
 
-    /// The layout that survives after moving or adding the fewest servers. Of several, that with the fewest servers,
-    /// and then with the fewest sites.
+    /// The layout that survives after moving or adding the fewest servers. Of several, that whose replication
+    /// factors are lowered least, then that with the fewest servers, and then with the fewest sites.
     pub(super) fn rearranged(&self) -> Option<Self> {
         let (mut layer, mut seen) = (vec![self.clone()], BTreeSet::new());
         while !layer.is_empty() {
-            let surviving = layer.iter().filter(|layout| layout.should_survive());
-            if let Some(best) = surviving.min_by_key(|layout| (layout.servers(), layout.sites.len())) {
-                return Some(best.clone());
+            let all = layer.iter().flat_map(|layout| layout.evened_out().enumerate());
+            let surviving = all.filter(|(_, layout)| layout.should_survive());
+            if let Some((_, best)) =
+                surviving.min_by_key(|(lowered, it)| (*lowered, it.servers(), it.sites.len()))
+            {
+                return Some(best);
             }
             layer = layer.iter().flat_map(Self::steps).filter(|next| seen.insert(next.counts())).collect();
         }
