@@ -25,12 +25,12 @@ struct Layout {
 }
 
 impl Layout {
-    fn from_json(layout: &Value) -> Self {
+    /// Only servers with a replica count, so a site with the replication factor 1 is like one with a single server.
+    fn of_remedy(layout: &Value) -> Self {
         let level = |key: &str| LEVELS.into_iter().find(|level| layout[key] == *level).expect("a level");
-        Self {
-            servers: list(&layout["sites"]).iter().map(server_count).collect(),
-            levels: (layout["system"] == "cassandra").then(|| [level("write_level"), level("read_level")]),
-        }
+        let levels = (layout["system"] == "cassandra").then(|| [level("write_level"), level("read_level")]);
+        let key = if levels.is_some() { "replicas" } else { "servers" };
+        Self { servers: list(&layout["sites"]).iter().map(|site| count(&site[key])).collect(), levels }
     }
 
     /// Raft needs a majority of all servers, which is QUORUM with a replica on every server.
@@ -127,8 +127,8 @@ fn list(value: &Value) -> &[Value] {
     value.as_array().expect("a list")
 }
 
-fn server_count(site: &Value) -> usize {
-    site["servers"].as_u64().and_then(|count| count.try_into().ok()).expect("a number of servers")
+fn count(value: &Value) -> usize {
+    value.as_u64().and_then(|count| count.try_into().ok()).expect("a count")
 }
 
 /// Every ordered layout of up to three sites, for etcd and for each of Cassandra's write levels.
@@ -187,8 +187,14 @@ fn check_rows(layout: &Layout, table: &Value) -> usize {
 fn check_remedies(layout: &Layout, table: &Value) {
     let remedies = list(&table["remedies"]);
     assert!(layout.survives() || !remedies.is_empty(), "{layout:?}: no remedy is offered");
+    if let Some(last) = remedies.last().map(|remedy| Layout::of_remedy(&remedy["layout"])) {
+        assert!(
+            !last.has_disjoint_write_and_read(&[last.sites()]),
+            "{layout:?}: every remedy allows stale reads"
+        );
+    }
     for remedy in remedies {
-        let changed = Layout::from_json(&remedy["layout"]);
+        let changed = Layout::of_remedy(&remedy["layout"]);
         assert!(changed.survives(), "{layout:?}: the remedy {changed:?} does not survive");
         if layout.levels.is_none() {
             let steps = steps_to(layout, &remedy["layout"]);
@@ -201,7 +207,7 @@ fn check_remedies(layout: &Layout, table: &Value) {
 fn steps_to(layout: &Layout, remedy: &Value) -> usize {
     let gain = |site: &Value| {
         let before = NAMES.iter().zip(&layout.servers).find(|(name, _)| site["name"] == **name);
-        server_count(site).saturating_sub(before.map_or(0, |(_, &servers)| servers))
+        count(&site["servers"]).saturating_sub(before.map_or(0, |(_, &servers)| servers))
     };
     list(&remedy["sites"]).iter().map(gain).sum()
 }
