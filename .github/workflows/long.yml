@@ -12,7 +12,7 @@ permissions:
 jobs:
   long:
     runs-on: ubuntu-latest
-    timeout-minutes: 180
+    timeout-minutes: 300
     container:
       image: rust:1.95.0-bookworm
       options: --shm-size=1g
