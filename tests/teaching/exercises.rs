@@ -14,10 +14,11 @@ use serde_json::{Map, Value};
 
 /// The number of runs in which CI tries a reference solution.
 const FEW_RUNS: u64 = 30;
+/// The number of seeds under which a wrong solution must fail in the long tier.
+const ALL_SEEDS: u64 = 10;
 
-/// The number of seeds under which a wrong solution must fail.
 fn seeds() -> u64 {
-    if is_full() { 10 } else { 1 }
+    if is_full() { ALL_SEEDS } else { 1 }
 }
 
 /// A reference solution, its settings, and the exercise that they make.
@@ -135,8 +136,13 @@ fn three_plausible_wrong_solutions_of_each_exercise_fail() {
 /// A language model wrote most of these from the tasks alone. The name of each file begins with its exercise.
 #[test]
 fn whole_wrong_solutions_fail() {
-    // They passed with seed 1, which SCORM packages use. The others take minutes, and belong to the long tier.
-    let always = ["leader-election--vote-twice", "exactly-once--ten-numbers"];
+    // These are easy to miss with the given seed. SCORM packages use seed 1. The other files and seeds take minutes,
+    // and belong to the long tier.
+    let always = [
+        ("leader-election--vote-twice", 1),
+        ("exactly-once--ten-numbers", 1),
+        ("broadcast-budget--relayed-copy-trusted", 2),
+    ];
     let files = fs::read_dir(folder("exercises/wrong")).expect("the folder can be listed");
     Vec::from_iter(files.map(|entry| entry.expect("an entry can be read").path())).par_iter().for_each(
         |file| {
@@ -144,7 +150,7 @@ fn whole_wrong_solutions_fail() {
             let document = name.split("--").next().and_then(shipped::document).expect(&name);
             let (exercise, text) =
                 (Exercise::from_json(document).expect(&name), fs::read_to_string(file).expect(&name));
-            for seed in (1..=seeds()).filter(|_| is_full() || always.contains(&&*name)) {
+            for seed in (1..=ALL_SEEDS).filter(|seed| is_full() || always.contains(&(&*name, *seed))) {
                 assert!(grade(&exercise, &text, seed).failure.is_some(), "{name} passes with seed {seed}");
             }
         },

@@ -216,7 +216,8 @@ impl Plan {
     }
 
     /// One server misses what the others do, and must then catch up by the deadline. It is cut off or paused from
-    /// early on. In a model without walls, a sender crashes before it has told everybody.
+    /// early on. In a model without walls, a sender crashes before it has told everybody, and sometimes so do those
+    /// that pass its message on.
     pub(super) fn absence(search: &Search, number: u64) -> Self {
         let mut plan = Self::random(search, number);
         let (allowed, draw) = (search.faults_for_liveness.clone().unwrap_or_default(), &mut plan.draw);
@@ -225,7 +226,8 @@ impl Plan {
             |action, rests_until| Tactic { rests_until, ..Tactic::once(action, SimDuration(2 * to.0)) };
         let early = SimTime::from_millis(draw.pick([0, 1, 1, 300]));
         let tactics = if !allowed.contains(&FaultType::Wall) {
-            vec![until_end(Action::CrashWhileSending, SimTime(draw.below(to.0 / 4)))]
+            let crash = until_end(Action::CrashWhileSending, SimTime(draw.below(to.0 / 4)));
+            vec![Tactic { budget: draw.pick([1, 1, 1, 2, 3]), ..crash }]
         } else if allowed.contains(&FaultType::Pause) && draw.one_in(4) {
             vec![Tactic { target: Target::Peer, ..until_end(Action::Pause, early) }]
         } else {
