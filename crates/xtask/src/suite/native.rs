@@ -66,8 +66,14 @@ pub(super) fn tests_of(suite: Suite<'_>, selection: &str) -> Result<Counts> {
 /// works.
 fn runner(suite: Suite<'_>, selection: &str) -> Result<Command> {
     let has_nextest = shell::probe(&mut shell::cargo(suite.workspace, "nextest --version")?).is_some();
-    let runner = if has_nextest && !suite.is_long { "nextest run" } else { "test" };
-    suite.cargo(&format!("{runner} {selection} --tests"))
+    if has_nextest && !suite.is_long {
+        return suite.cargo(&format!("nextest run {selection} --tests"));
+    }
+    let mut command = suite.cargo(&format!("test {selection} --tests"))?;
+    // rayon's threads print into the captured output of the test that started them, so the message of a later test's
+    // failed assertion would be lost. nextest gives each test its own process.
+    command.env("RUST_TEST_NOCAPTURE", "1");
+    Ok(command)
 }
 
 /// Runs the examples. The long tier also builds the API documentation, where a broken link is an error.
