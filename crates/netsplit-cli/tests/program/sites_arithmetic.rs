@@ -193,12 +193,18 @@ fn check_remedies(layout: &Layout, table: &Value) {
             "{layout:?}: every remedy allows stale reads"
         );
     }
-    for remedy in remedies {
-        let changed = Layout::of_remedy(&remedy["layout"]);
+    for (place, remedy) in remedies.iter().enumerate() {
+        let (changed, steps) = (Layout::of_remedy(&remedy["layout"]), steps_to(layout, &remedy["layout"]));
         assert!(changed.survives(), "{layout:?}: the remedy {changed:?} does not survive");
-        if layout.levels.is_none() {
-            let steps = steps_to(layout, &remedy["layout"]);
-            assert_eq!(steps, fewest_steps_to_survive(layout), "{layout:?}: steps to {changed:?}");
+        // Two sites survive at LOCAL_QUORUM. No read is stale with QUORUM and one replica at each of three sites.
+        let fewest = match layout.levels {
+            None => fewest_steps_to_survive(layout),
+            Some(_) => (2 + place).saturating_sub(layout.servers.len()),
+        };
+        assert_eq!(steps, fewest, "{layout:?}: steps to {changed:?}");
+        let kept = Layout { servers: changed.servers.clone(), levels: layout.levels };
+        if kept.survives() && !kept.has_disjoint_write_and_read(&[kept.sites()]) {
+            assert_eq!(changed.levels, layout.levels, "{layout:?}: {changed:?} needs no other levels");
         }
     }
 }

@@ -25,12 +25,11 @@ impl Layout {
     /// a second change keeps them out. That replaces a first which would add them, if it needs no machine either.
     pub(super) fn candidates(&self) -> Vec<Self> {
         let System::Cassandra { .. } = self.system else { return Vec::from_iter(self.rearranged()) };
-        let mut of_levels =
-            [Level::Quorum, Level::LocalQuorum].into_iter().map(|level| self.with_failing_levels_at(level));
-        // Only a single site is past helping by its levels.
-        let Some(first) = of_levels.find(Self::should_survive).or_else(|| self.rearranged()) else {
-            return Vec::from_iter(self.with_majorities());
-        };
+        let spread = self.with_second_site();
+        // Any two sites survive at `LOCAL_QUORUM`.
+        let first = Some(spread.with_failing_levels_at(Level::Quorum))
+            .filter(Self::should_survive)
+            .unwrap_or_else(|| spread.with_failing_levels_at(Level::LocalQuorum));
         let mut risks =
             [Self::can_be_stale, Self::can_lose_any_write].into_iter().filter(|risk| risk(&first));
         match risks.clone().next().and_then(|_| self.with_majorities()) {
@@ -43,12 +42,24 @@ impl Layout {
         Self { system: System::Cassandra { write, read }, ..self.clone() }
     }
 
-    /// The layout that survives at `QUORUM`. It starts from the usual replication factors, since uneven ones would have
-    /// to be made up for with servers.
+    /// No level helps a single site, so it gets another, with one of its servers if it can spare one.
+    fn with_second_site(&self) -> Self {
+        match &self.sites[..] {
+            [only] => self.with_move((only.servers > 1).then_some(0), Some(1)),
+            _ => self.clone(),
+        }
+    }
+
+    /// The layout that survives at `QUORUM`, or at its own levels where they are as good, such as `TWO` of three
+    /// replicas. It starts from the usual replication factors, since uneven ones would have to be made up for with
+    /// servers.
     fn with_majorities(&self) -> Option<Self> {
         let mut layout = self.with_levels([Level::Quorum; 2]);
         layout.sites.iter_mut().for_each(|site| site.replicas = None);
-        layout.rearranged()
+        let (layout, [write, read]) = (layout.rearranged()?, self.levels());
+        let keeping = [[write, read], [write, Level::Quorum], [Level::Quorum, read]];
+        let mut kept = keeping.into_iter().map(|levels| layout.with_levels(levels));
+        Some(kept.find(|it| it.should_survive() && !it.can_be_stale()).unwrap_or(layout))
     }
 
     /// Itself, and for Cassandra then with ever fewer replicas at the sites that have the most.

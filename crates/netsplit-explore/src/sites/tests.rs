@@ -91,7 +91,12 @@ fn the_changes_to_try_are_the_usual_advice() {
         ),
         ("3+3,cassandra,w:QUORUM,r:ONE", &["3+3,cassandra,w:LOCAL_QUORUM,r:ONE", "3+3+1,cassandra"]),
         ("3,cassandra,w:ONE,r:ONE", &["2+1,cassandra,w:ONE,r:ONE", "1+1+1,cassandra"]),
-        ("4,cassandra", &["2+1+1,cassandra,rf:1+1+1"]),
+        ("4,cassandra", &["3+1,cassandra,w:LOCAL_QUORUM,r:LOCAL_QUORUM", "2+1+1,cassandra,rf:1+1+1"]),
+        ("4,cassandra,w:THREE,r:ONE", &["3+1,cassandra,w:LOCAL_QUORUM,r:ONE", "2+1+1,cassandra,rf:1+1+1"]),
+        (
+            "1,cassandra,w:TWO,r:TWO",
+            &["1+1,cassandra,w:LOCAL_QUORUM,r:LOCAL_QUORUM", "1+1+1,cassandra,w:TWO,r:TWO"],
+        ),
         ("3+2+1,cassandra,rf:3+1+1", &["3+2+1,cassandra,rf:2+2+1"]),
     ] {
         assert_eq!(Vec::from_iter(layout(item).candidates().iter().map(Layout::item)), changed, "{item}");
