@@ -144,7 +144,7 @@ impl Layout {
                 apart
             ),
             System::Cassandra { write, read } => say!(
-                "Cassandra 5 with servers at {sites}, and a round trip of {apart} between sites. It keeps {replicas} replicas, writes at {write} and reads at {read}.",
+                "Cassandra 5 with servers at {sites}, and a round trip of {apart} between sites. With a replication factor of {replicas}, it writes at {write} and reads at {read}.",
                 sites,
                 apart,
                 replicas = self.factors_text(),
