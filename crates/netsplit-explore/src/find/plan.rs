@@ -217,7 +217,7 @@ impl Plan {
 
     /// One server misses what the others do, and must then catch up by the deadline. It is cut off or paused from
     /// early on. In a model without walls, a sender crashes before it has told everybody, and sometimes so do those
-    /// that pass its message on.
+    /// that pass its message on, until only one server is left.
     pub(super) fn absence(search: &Search, number: u64) -> Self {
         let mut plan = Self::random(search, number);
         let (allowed, draw) = (search.faults_for_liveness.clone().unwrap_or_default(), &mut plan.draw);
@@ -227,7 +227,7 @@ impl Plan {
         let early = SimTime::from_millis(draw.pick([0, 1, 1, 300]));
         let tactics = if !allowed.contains(&FaultType::Wall) {
             let crash = until_end(Action::CrashWhileSending, SimTime(draw.below(to.0 / 4)));
-            vec![Tactic { budget: draw.pick([1, 1, 1, 2, 3]), ..crash }]
+            vec![Tactic { budget: draw.pick([1, 1, 1, 2, u32::from(plan.servers - 1)]), ..crash }]
         } else if allowed.contains(&FaultType::Pause) && draw.one_in(4) {
             vec![Tactic { target: Target::Peer, ..until_end(Action::Pause, early) }]
         } else {
