@@ -110,7 +110,7 @@ impl Properties<Scripted> for ScriptProperties {
                 CheckStatus::NotChecked(say!("An error stopped the check.").to_owned())
             }
             Check { skipped: Some(reason), .. } => CheckStatus::NotChecked(translated(note::text_of(reason))),
-            Check { failing: Some((since, _)), has_held: true, .. } if world.now().since(since) < LAPSE => {
+            Check { failing: Some((since, _)), has_held: true, .. } if self.is_lapse(since, world.now()) => {
                 CheckStatus::Checked
             }
             Check { failing: Some((_, finding)), .. } => CheckStatus::Pending(
@@ -123,6 +123,13 @@ impl Properties<Scripted> for ScriptProperties {
 }
 
 impl ScriptProperties {
+    /// Whether a property that has been false since this time may be in one of its usual lapses. Soon after a fault,
+    /// it may as well be stuck.
+    fn is_lapse(&self, since: SimTime, now: SimTime) -> bool {
+        now.since(since) < LAPSE
+            && (self.last_fault == SimTime::ZERO || since.since(self.last_fault) >= LAPSE)
+    }
+
     fn track_faults(&mut self, world: &World<Scripted>) {
         let servers = || world.topology().servers();
         let was_up = self.states.iter().map(Option::is_some);

@@ -161,12 +161,25 @@ fn a_safety_property_that_gave_up_stays_unchecked_and_a_liveness_property_recove
     let mut lab = lab(3, text);
     assert_eq!(statuses(&lab), [checked(), checked(), checked()]);
     lab.pass(ms(100)).crash(n(2), CrashKind::KeepWritten);
-    assert_eq!(statuses(&lab), [skipped(), skipped(), checked()]);
-    lab.pass(ms(2_000));
     assert_eq!(statuses(&lab), [skipped(), skipped(), CheckStatus::Pending("Only 2.".to_owned())]);
     lab.act(Intervention::Restart(n(2)));
     assert_eq!(statuses(&lab), [skipped(), checked(), checked()]);
     assert_eq!(violations(&lab), []);
+}
+
+#[test]
+fn a_short_lapse_of_liveness_counts_as_holding_unless_it_follows_a_fault() {
+    let text = r#"
+        fn start() { this.is_busy = false; after(200, "work"); }
+        fn on_work() { this.is_busy = true; }
+        fn finally_idle(nodes) { if nodes[0].is_busy { fail("Busy."); } }
+    "#;
+    let (mut calm, mut disturbed) = (lab(2, text), lab(2, text));
+    calm.pass(ms(300));
+    disturbed.pass(ms(100)).crash(n(2), CrashKind::KeepWritten);
+    disturbed.pass(ms(200));
+    assert_eq!(calm.run.check_status(1), CheckStatus::Checked);
+    assert_eq!(disturbed.run.check_status(1), CheckStatus::Pending("Busy.".to_owned()));
 }
 
 #[test]
