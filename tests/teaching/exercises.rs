@@ -8,7 +8,7 @@ use netsplit_explore::grade::grade;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::edit::code;
 use netsplit_scenarios::exercise::{Exercise, shipped};
-use netsplit_seeds::is_full;
+use netsplit_seeds::{is_full, spread};
 use rayon::prelude::{IntoParallelRefIterator, ParallelIterator};
 use serde_json::{Map, Value};
 
@@ -125,11 +125,13 @@ fn three_plausible_wrong_solutions_of_each_exercise_fail() {
     sources().par_iter().for_each(|source| {
         let edits = source.settings["wrong"].as_array().expect("a list of edits");
         assert!(edits.len() >= 3, "{}", source.name);
-        edits.par_iter().for_each(|edit| {
+        let scripts = edits.iter().map(|edit| {
             let [name, old, new] = ["name", "old", "new"].map(|it| edit[it].as_str().expect(it));
             assert_eq!(source.solution.matches(old).count(), 1, "{name}: the edit must apply in one place");
-            source.assert_is_caught(&source.solution.replace(old, new), name);
+            (name, source.solution.replace(old, new))
         });
+        // Grading all of them takes minutes, and belongs to the long tier.
+        spread(scripts).par_iter().for_each(|(name, script)| source.assert_is_caught(script, name));
     });
 }
 
