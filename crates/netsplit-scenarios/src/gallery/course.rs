@@ -60,10 +60,22 @@ pub fn card(path: &str) -> Option<&'static str> {
         .find_map(|line| line.strip_prefix(path)?.strip_prefix(" = "))
 }
 
+/// Whether the gallery's lists have this lesson or scenario. Its search finds the others too.
+#[doc(hidden)]
+pub fn is_listed(name: &str) -> bool {
+    !unlisted().any(|path| path == name)
+}
+
+fn unlisted() -> impl Iterator<Item = &'static str> {
+    entries(include_str!("../../gallery/unlisted.txt"))
+}
+
+fn entries(table: &'static str) -> impl Iterator<Item = &'static str> {
+    table.lines().filter(|line| !line.is_empty() && !line.starts_with('#'))
+}
+
 fn families() -> impl Iterator<Item = &'static str> {
-    include_str!("../../gallery/variants.txt")
-        .lines()
-        .filter(|line| !line.is_empty() && !line.starts_with('#'))
+    entries(include_str!("../../gallery/variants.txt"))
 }
 
 /// If a scenario has variants: the name that they share, and its place among them.
@@ -75,6 +87,8 @@ pub fn family(path: &str) -> Option<(&'static str, usize)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::gallery::course_plan::{self, Item, Kind};
+    use crate::gallery::labs;
     use crate::{gallery, lesson};
 
     #[test]
@@ -107,6 +121,24 @@ mod tests {
                 "{line}"
             );
         }
+    }
+
+    #[test]
+    fn the_lists_keep_every_topic_every_week_and_two_thirds_of_the_scenarios() {
+        for path in unlisted() {
+            assert!(gallery::find(path).is_some(), "{path}");
+        }
+        let all = Vec::from_iter(gallery::gallery().iter().filter(|item| !labs::is_superseded(item.path)));
+        let listed = Vec::from_iter(all.iter().filter(|item| is_listed(item.path)));
+        assert!(3 * listed.len() >= 2 * all.len());
+        for item in &all {
+            assert!(listed.iter().any(|other| other.topic == item.topic), "{}", item.topic);
+        }
+        for week in course_plan::weeks() {
+            let is_shown = |item: &Item| item.kind == Kind::Scenario && is_listed(item.name);
+            assert!(week.items.iter().any(is_shown), "{}", week.title);
+        }
+        assert!(FEATURED.into_iter().all(is_listed));
     }
 
     #[test]

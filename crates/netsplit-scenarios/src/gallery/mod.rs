@@ -28,7 +28,7 @@ use crate::registry;
 pub struct GalleryItem {
     /// Its name in links: `raft/minority-leader`.
     pub path: &'static str,
-    /// The number after `@` in links. Increment it with any change to what the link shows.
+    /// The number after `@` in links. Increment it with any change to the run or to where it opens.
     pub revision: u32,
     /// A short title.
     pub title: &'static str,

@@ -1,6 +1,6 @@
 //! The table of contents: the path for beginners, then each chapter with its lessons.
 
-use netsplit_scenarios::gallery::course::{ALL_CHAPTERS, FOR_BEGINNERS};
+use netsplit_scenarios::gallery::course::{ALL_CHAPTERS, FOR_BEGINNERS, is_listed};
 use netsplit_words::{say, told};
 use yew::prelude::{Callback, Html, html};
 
@@ -25,7 +25,7 @@ pub(super) fn chapters(app: &AppHandle, open: &Callback<&'static str>) -> Html {
 }
 
 fn chapter(app: &AppHandle, title: &'static str, open: &Callback<&'static str>) -> Html {
-    let entries = all().into_iter().filter(|entry| entry.chapter() == title);
+    let entries = all().into_iter().filter(|entry| entry.chapter() == title && is_listed(entry.key()));
     let (lessons, scenarios): (Vec<Entry>, Vec<Entry>) = entries.partition(|entry| entry.is_lesson());
     let count = say!("{count, plural, one {# scenario} other {# scenarios}}", count = scenarios.len());
     html! {

@@ -34,13 +34,14 @@ thread_local! {
 }
 
 impl GallerySearch {
-    /// The matches: the best first or, without words, lessons first.
+    /// The matches: the best first or, without words, lessons first. Only words find what is unlisted.
     pub(super) fn found(&self) -> Vec<Entry> {
         let all = all();
         let matches = LISTINGS
             .with(|listings| ranked(&self.words, listings))
             .into_iter()
-            .filter_map(|at| all.get(at).copied());
+            .filter_map(|at| all.get(at).copied())
+            .filter(|entry| !self.words.trim().is_empty() || course::is_listed(entry.key()));
         let in_chapter =
             matches.filter(|entry| self.chapter.is_none_or(|chapter| chapter == entry.chapter()));
         in_chapter.filter(|entry| self.level.is_none_or(|level| level == entry.level())).collect()
@@ -101,21 +102,25 @@ mod tests {
     }
 
     #[test]
-    fn the_chapters_list_every_entry_once() {
+    fn the_chapters_have_every_listed_entry_once_and_its_title_finds_any_other() {
         let mut found =
             Vec::from_iter(course::ALL_CHAPTERS.iter().flat_map(|(title, _)| rows(&chapter(title)).concat()));
-        assert_eq!(found.len(), all().len());
+        let (listed, others): (Vec<_>, Vec<_>) =
+            all().into_iter().partition(|it| course::is_listed(it.key()));
+        let mut listed = Vec::from_iter(listed.into_iter().map(Entry::key));
         found.sort_unstable();
-        found.dedup();
-        assert_eq!(found.len(), all().len());
+        listed.sort_unstable();
+        assert_eq!(found, listed);
+        assert!(!others.is_empty());
+        for entry in others {
+            assert!(words(entry.title()).found().contains(&entry), "{}", entry.key());
+        }
     }
 
     #[test]
     fn variants_share_a_row_that_the_plain_one_leads_unless_another_is_sought() {
-        assert!(
-            rows(&chapter("Leaders and locks"))
-                .contains(&vec!["script/lease-lock", "script/lease-lock-fenced"])
-        );
+        let row = vec!["script/mutex-coordinator", "script/mutex-coordinator-crash"];
+        assert!(rows(&chapter("Leaders and locks")).contains(&row));
         assert!(rows(&words("fencing token")).iter().any(|row| row[0] == "script/lease-lock-fenced"));
     }
 
