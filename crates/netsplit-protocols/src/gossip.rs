@@ -280,7 +280,7 @@ impl Describe for Gossip {
         MessageView { kind: kind_of(message), title, fields: Vec::new() }
     }
 
-    fn message_label(message: &Message) -> MessageLabel {
+    fn message_label(_: &Self::Config, message: &Message) -> MessageLabel {
         match message {
             Message::News(_, update) => value_label(update.value()),
             Message::Known(..) => MessageLabel::Kind,

@@ -24,6 +24,7 @@ const ADVERSARY = true;
 const FIRST_VOTES = [0, 0, 0, 1, 1];
 const TIMEOUT = 500;
 const ON_DISK = ["starts", "decision"];
+const SHOW = #{ inside: "vote", beside: "round", quiet: "late" };
 
 fn first_boot() {
     this.starts = 0;

@@ -19,8 +19,7 @@ const SAFE_DESPITE = [
 ];
 const SHOW = #{
     names: ["Alice", "Bob", "Carol", "Dave", "Eve"],
-    blocks: "blocks",
-    tip: "tip",
+    blocks: "blocks", tip: "tip", inside: "height",
 };
 
 // The mean time between two blocks of all miners together, in ms.

@@ -29,7 +29,7 @@ const BOB = 2;
 const CAROL = 3;
 const SHOW = #{
     names: ["Alice", "Bob", "Carol", "Dave"],
-    label: "delivered",
+    label: "delivered", beside: "held",
 };
 
 // What a search for failures may assume.

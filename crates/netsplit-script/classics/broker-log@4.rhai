@@ -29,6 +29,7 @@ const RETENTION = 10;
 const CAPACITY = 200;
 const CONTROLLER = 1;
 const ON_DISK = ["partition", "proposal", "log"];
+const SHOW = #{ beside: "values", quiet: ["alive", "metadata", "fetch"] };
 
 fn first_boot() {
     this.watermark = 0;

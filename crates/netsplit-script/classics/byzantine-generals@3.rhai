@@ -22,6 +22,7 @@ const ORDERS = ["attack", "retreat"];
 // In milliseconds. M + 1 messages in a row must arrive before the deadline.
 const PERIOD = 2000;
 const DEADLINE = 500;
+const SHOW = #{ inside: "order", beside: [] };
 
 fn start() {
     this.order = "?";

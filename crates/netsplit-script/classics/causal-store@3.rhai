@@ -20,7 +20,6 @@ const SAFE_DESPITE = [
 ];
 const LIVE_DESPITE = SAFE_DESPITE;
 const CONSISTENCY = "causal";
-const SHOW = #{ names: ["Alice", "Bob", "Carol"], label: "posts" };
 
 // Without the check, the store is only eventually consistent.
 const CHECK_DEPENDENCIES = true;
@@ -32,6 +31,10 @@ const BACKLOG = 100;
 const WINDOW = 8;
 const RESEND = 300;
 const ON_DISK = ["clock", "applied", "store", "posts", "outbox", "served"];
+const SHOW = #{
+    names: ["Alice", "Bob", "Carol"],
+    label: "posts", inside: [], values: POSTS, quiet: "confirm",
+};
 
 fn first_boot() {
     // A Lamport clock, for the versions of writes.

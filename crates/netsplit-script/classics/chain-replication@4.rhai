@@ -28,6 +28,7 @@ const WINDOW = 100;
 const MASTER = 1;
 // Each is one field, so that a crash cannot leave half of it written.
 const ON_DISK = ["replica", "config"];
+const SHOW = #{ inside: "last", quiet: ["alive", "chain"] };
 
 fn first_boot() {
     // The number of updates applied, for display only.

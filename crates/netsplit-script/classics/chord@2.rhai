@@ -15,7 +15,8 @@
 const SAFE_DESPITE = ["crash", "restart", "halt"];
 
 const SHOW = #{
-    layout: "ring", arrows: ["successor", "fingers"], label: "owns"
+    layout: "ring", arrows: ["successor", "fingers"], label: "owns",
+    quiet: ["notify", "neighbors", "ping", "pong"],
 };
 
 // With false, a joining server learns only its successor, as published.

@@ -20,7 +20,7 @@ const LIVE_DESPITE = [
 ];
 const SHOW = #{
     names: ["GPS"], layout: "tree", children: 2,
-    clock: "offset", uncertainty: "bound",
+    clock: "offset", uncertainty: "bound", inside: [],
 };
 
 const SOURCE = 1;

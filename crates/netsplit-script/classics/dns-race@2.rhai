@@ -15,6 +15,7 @@ const MUCH_OLDER = 3;
 const ON_DISK = ["plan", "deleted_up_to"];
 // The fault that a search tries. Only with the fix is it tolerated.
 const SAFE_DESPITE = ["pause"];
+const SHOW = #{ inside: "plan", trouble: "empty" };
 
 fn first_boot() {
     // The latest plan that this server has made or applied.

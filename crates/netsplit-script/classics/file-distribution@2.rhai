@@ -22,7 +22,7 @@ const SAFE_DESPITE = [
     "delay", "timer"
 ];
 
-const SHOW = #{ names: ["Origin"], plot: "chunks" };
+const SHOW = #{ names: ["Origin"], plot: "chunks", inside: "chunks" };
 
 // With false, the peers only download: client-server.
 const PEER_TO_PEER = true;

@@ -13,6 +13,7 @@ const CONSISTENCY = "none";
 const INTERVAL = 50;
 const K = 2;
 const ON_DISK = ["store"];
+const SHOW = #{ inside: [], quiet: "known" };
 
 fn first_boot() {
     this.store = #{};

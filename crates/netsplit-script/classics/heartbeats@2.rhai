@@ -17,6 +17,7 @@ const SAFE_DESPITE = ["crash", "restart", "halt"];
 const EVERY = 50;
 // The longest silence that raises no suspicion.
 const PATIENCE = 200;
+const SHOW = #{ arrows: "suspects", beside: "suspects" };
 
 fn start() {
     this.suspects = [];

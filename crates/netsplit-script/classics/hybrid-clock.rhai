@@ -13,7 +13,7 @@ const SAFE_DESPITE = [
     "crash", "pause", "wall", "loss",
     "duplication", "delay", "reordering", "timer", "clock",
 ];
-const SHOW = #{ plot: "ahead" };
+const SHOW = #{ clock: "ahead", inside: "stamp", carries: "l" };
 
 // If false, l is just the physical time.
 const HYBRID = true;

@@ -20,6 +20,7 @@ const LEASE = 400;
 // How many of its latest writes a server keeps in `written`.
 const KEPT = 8;
 const ON_DISK = ["token", "lease_ends", "written"];
+const SHOW = #{ inside: "token", beside: "written" };
 
 fn first_boot() {
     // The latest token that this server has granted, stored or received.

@@ -15,11 +15,9 @@ const SAFE_DESPITE = [
     "reordering", "timer", "power-loss", "disk-loss", "clock",
 ];
 const SHOW = #{
-    names: ["Master"],
-    layout: "tree",
-    children: 11,
-    label: "input",
-    plot: "progress",
+    names: ["Master"], layout: "tree", children: 11,
+    label: "input", plot: "progress",
+    inside: "task", quiet: ["ping", "status"],
 };
 
 const MASTER = 1;

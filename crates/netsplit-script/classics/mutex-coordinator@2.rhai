@@ -17,6 +17,7 @@ const SAFE_DESPITE = [
     "crash", "pause", "wall", "loss", "delay", "reordering", "timer", "clock",
 ];
 const LIVE_DESPITE = ["pause", "delay", "reordering", "timer", "clock"];
+const SHOW = #{ beside: "queue" };
 
 fn start() {
     if servers.len() < 2 {

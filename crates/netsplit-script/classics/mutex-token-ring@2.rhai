@@ -11,7 +11,7 @@ const WORK = 40;
 // The longest time until it wants to enter again, in ms.
 const REST = 400;
 const ON_DISK = ["boots"];
-const SHOW = #{ layout: "ring", arrows: ["successor"] };
+const SHOW = #{ layout: "ring", arrows: ["successor"], inside: [] };
 
 // What a search for failures may assume.
 const SAFE_DESPITE = [

@@ -17,6 +17,7 @@ const BACK_OFF = true;
 // Both phases must fit into this many milliseconds.
 const TIMEOUT = 300;
 const ON_DISK = ["value", "promised", "accepted", "has_learned"];
+const SHOW = #{ inside: "value", beside: "promised" };
 
 fn first_boot() {
     // What it proposes or last accepted. Final once it has learned.

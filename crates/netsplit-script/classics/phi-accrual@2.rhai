@@ -15,8 +15,6 @@
 // What a search for failures may assume.
 const SAFE_DESPITE = ["crash", "restart", "halt"];
 
-const SHOW = #{ plot: "milli_phi" };
-
 // A monitor suspects n1 while φ is at least this. At most 15.
 const THRESHOLD = 8;
 // How many intervals a monitor remembers.
@@ -32,6 +30,10 @@ const TABLE = [
     511, 800, 1175, 1643, 2207, 2870, 3633, 4499,
     5469, 6543, 7721, 9006, 10396, 11893, 13496, 15206
 ];
+const SHOW = #{
+    plot: "milli_phi", limit: 1000 * THRESHOLD,
+    inside: [], trouble: "suspecting",
+};
 
 fn start() {
     if me == 1 {

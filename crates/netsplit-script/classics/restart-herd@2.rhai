@@ -13,6 +13,10 @@ const TIMEOUT = 250;
 const QUEUE = 20;
 const LONGEST_WAIT = 2000;
 const ON_DISK = ["has_run"];
+const SHOW = #{
+    layout: "tree", children: 11,
+    inside: "attempt", beside: "queue", trouble: "starting",
+};
 
 fn first_boot() {
     this.has_run = false;

@@ -18,6 +18,7 @@ const SAFE_DESPITE = [
     "crash", "pause", "wall", "loss", "delay", "reordering", "timer", "clock",
 ];
 const LIVE_DESPITE = ["pause", "delay", "reordering", "timer", "clock"];
+const SHOW = #{ inside: "number", beside: "deferred", arrows: "deferred" };
 
 fn start() {
     // The sequence number of this server's latest request.

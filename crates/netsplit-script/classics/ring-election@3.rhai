@@ -20,6 +20,7 @@ const LIVE_DESPITE = ["pause", "delay", "reordering"];
 
 // A server keeps its number for life.
 const ON_DISK = ["number"];
+const SHOW = #{ layout: "ring", inside: "number", carries: "number" };
 
 fn first_boot() {
     this.number = random(1, 999);

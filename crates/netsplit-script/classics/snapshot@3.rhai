@@ -12,6 +12,7 @@ const SAFE_DESPITE = ["pause", "delay", "timer"];
 
 const EACH = 100;
 const SNAPSHOT_AT = 500;
+const SHOW = #{ inside: "money", beside: ["seen", "waits_for"] };
 
 fn start() {
     if servers.len() < 2 {

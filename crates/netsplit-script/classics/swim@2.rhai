@@ -13,7 +13,10 @@ const SAFE_DESPITE = [
 ];
 const LIVE_DESPITE = ["crash", "halt", "duplication"];
 
-const SHOW = #{ layout: "ring", arrows: ["suspects"] };
+const SHOW = #{
+    layout: "ring", arrows: ["suspects", "removed"],
+    beside: ["suspects", "removed"], quiet: ["ping", "ack"],
+};
 
 // In ms. After the timeout, a period has room for two more round trips.
 const PERIOD = 160;

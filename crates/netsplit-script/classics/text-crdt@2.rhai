@@ -15,7 +15,10 @@ const SAFE_DESPITE = [
     "reordering", "timer", "clock", "power-loss",
 ];
 const LIVE_DESPITE = SAFE_DESPITE;
-const SHOW = #{ names: ["Alice", "Bob", "Carol"], label: "text" };
+const SHOW = #{
+    names: ["Alice", "Bob", "Carol"], label: "text",
+    inside: [], carries: "key", quiet: "confirm",
+};
 
 // If true, edits are applied at their position in the sender's text.
 const BY_INDEX = false;

@@ -21,6 +21,7 @@ const SAFE_DESPITE = ["crash", "restart", "halt"];
 const TIMEOUT = 90;
 const COORDINATOR = 1;
 const ON_DISK = ["number", "role", "decision", "committed"];
+const SHOW = #{ inside: "decision" };
 
 fn first_boot() {
     this.role = "idle";

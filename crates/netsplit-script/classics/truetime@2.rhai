@@ -17,7 +17,10 @@ const SAFE_DESPITE = [
     "duplication", "delay", "reordering", "timer",
 ];
 const CONSISTENCY = "linearizable";
-const SHOW = #{ names: ["GPS"], clock: "offset", uncertainty: "epsilon" };
+const SHOW = #{
+    names: ["GPS"], clock: "offset", uncertainty: "epsilon",
+    beside: "timestamp", quiet: ["poll", "time"],
+};
 
 const COMMIT_WAIT = true;
 const MASTER = 1;

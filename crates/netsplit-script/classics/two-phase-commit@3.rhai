@@ -13,6 +13,7 @@
 const TIMEOUT = 300;
 const COORDINATOR = 1;
 const ON_DISK = ["number", "role", "decision", "committed"];
+const SHOW = #{ inside: "decision" };
 
 fn first_boot() {
     this.role = "idle";

@@ -11,6 +11,7 @@ const SAFE_DESPITE = [
     "crash", "pause", "wall", "loss",
     "duplication", "delay", "reordering", "timer",
 ];
+const SHOW = #{ beside: "clock" };
 
 fn start() {
     this.clock = servers.map(|| 0);

@@ -16,6 +16,7 @@ const SNAPSHOT_EVERY = 10;
 // Written in this order: a crash must not leave a new epoch with an old
 // history. The paper calls `accepted_epoch` f.p and `epoch` f.a.
 const ON_DISK = ["accepted_epoch", "snapshot", "history", "epoch"];
+const SHOW = #{ inside: "epoch", beside: "zxids", quiet: ["ping", "ack"] };
 
 fn first_boot() {
     this.epoch = 0;

@@ -1,6 +1,6 @@
 //! Textbook protocols, one script each in `classics/`.
 //!
-//! Links name a classic instead of containing it, so a released file never changes. A new version is a new
+//! Links name a classic instead of containing it, so only the `SHOW` of a released file may change. A new version is a new
 //! file with a revision: `zab@2.rhai` is the classic `zab@2`, and `zab` remains the first version. Superseded
 //! files move to `classics/earlier/`.
 

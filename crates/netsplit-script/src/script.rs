@@ -127,7 +127,7 @@ impl Script {
         let entries = constants.get(SHOW).and_then(|it| it.as_map_ref().ok());
         // Before this name was reserved, scripts could use it for a map of their own.
         let show = entries.filter(|entries| !usage.uses(SHOW) || Show::is_meant(entries)).map(|entries| {
-            let (show, remarks) = Show::read(&entries, &names.fields);
+            let (show, remarks) = Show::read(&entries, &names);
             warnings.extend(remarks.into_iter().map(|what| ScriptError::at(first(text, "const SHOW"), what)));
             show
         });

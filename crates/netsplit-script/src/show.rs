@@ -1,4 +1,4 @@
-//! The constant `SHOW`, with which a script asks for names, a layout, arrows, labels and a figure.
+//! The constant `SHOW`, with which a script says what the stage shows of its servers and messages.
 //!
 //! It never affects a run, so an entry that makes no sense is left out with a warning.
 
@@ -6,9 +6,11 @@ use netsplit_sim::describe::display::{Arrangement, Figure, Presentation};
 use netsplit_words::say;
 use rhai::{Dynamic, Map};
 
+use crate::Names;
+
 /// The name of the constant.
 pub(crate) const SHOW: &str = "SHOW";
-const ENTRIES: [&str; 11] = [
+const ENTRIES: [&str; 18] = [
     "names",
     "layout",
     "children",
@@ -20,6 +22,13 @@ const ENTRIES: [&str; 11] = [
     "uncertainty",
     "blocks",
     "tip",
+    "limit",
+    "inside",
+    "beside",
+    "trouble",
+    "carries",
+    "values",
+    "quiet",
 ];
 /// The entries that each ask for a figure.
 const FIGURES: [&str; 4] = ["plot", "total", "clock", "blocks"];
@@ -41,6 +50,25 @@ pub struct Show {
     pub uncertainty: Option<String>,
     /// The id of the last block of a server's chain.
     pub tip: Option<String>,
+    /// Set if the script chooses the fields at its servers itself.
+    pub fields: Option<ServerFields>,
+    /// The roles that are a sign of trouble.
+    pub trouble: Vec<String>,
+    /// The fields of messages that are written on them, in order of preference.
+    pub carries: Vec<String>,
+    /// The words that stand for the clients' values 1, 2 and so on.
+    pub values: Vec<String>,
+    /// The messages that are background traffic.
+    pub quiet: Vec<String>,
+}
+
+/// The fields that are written at each server.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ServerFields {
+    /// The first of these that has a short value stands inside its outline.
+    pub inside: Vec<String>,
+    /// Each of these that has a value gets a row beside it.
+    pub beside: Vec<String>,
 }
 
 impl Show {
@@ -49,9 +77,9 @@ impl Show {
         ENTRIES.iter().any(|entry| entries.contains_key(*entry))
     }
 
-    /// Reads the constant of a script that has these fields. Also returns the warnings about it.
-    pub(crate) fn read(entries: &Map, fields: &[String]) -> (Self, Vec<String>) {
-        let mut reader = Reader { entries, fields, warnings: Vec::new() };
+    /// Reads the constant of a script that declares these names. Also returns the warnings about it.
+    pub(crate) fn read(entries: &Map, names: &Names) -> (Self, Vec<String>) {
+        let mut reader = Reader { entries, fields: &names.fields, warnings: Vec::new() };
         reader.check_entries();
         let (figure, field) = FIGURES.into_iter().find_map(|entry| reader.figure(entry)).unzip();
         let label = reader.field("label");
@@ -60,7 +88,9 @@ impl Show {
             arrangement: reader.arrangement(),
             figure,
             has_labels: label.is_some(),
+            limit: reader.limit(),
         };
+        let has_fields = entries.contains_key("inside") || entries.contains_key("beside");
         let show = Self {
             presentation,
             arrows: reader.fields("arrows"),
@@ -68,8 +98,19 @@ impl Show {
             figure: field,
             uncertainty: reader.field("uncertainty"),
             tip: reader.field("tip"),
+            fields: has_fields
+                .then(|| ServerFields { inside: reader.fields("inside"), beside: reader.fields("beside") }),
+            trouble: reader.among("trouble", &names.roles),
+            carries: reader.texts("carries"),
+            values: reader.texts("values"),
+            quiet: reader.among("quiet", &names.messages),
         };
         (show, reader.warnings)
+    }
+
+    /// Whether the stage has to make room for something, or to draw arrows.
+    pub fn needs_layout(&self) -> bool {
+        self.presentation != Presentation::default() || !self.arrows.is_empty()
     }
 }
 
@@ -93,7 +134,9 @@ impl Reader<'_> {
         if FIGURES.into_iter().filter(|entry| has(entry)).count() > 1 {
             self.warnings.push(say!("SHOW can have only one of {known}", known = FIGURES.join(", ")));
         }
-        for (entry, other) in [("children", "layout"), ("uncertainty", "clock"), ("tip", "blocks")] {
+        for (entry, other) in
+            [("children", "layout"), ("uncertainty", "clock"), ("tip", "blocks"), ("limit", "plot")]
+        {
             if has(entry) && !has(other) {
                 self.warnings.push(say!("SHOW.{entry} has no effect without SHOW.{other}", entry, other));
             }
@@ -133,6 +176,34 @@ impl Reader<'_> {
     fn items(&self, entry: &str) -> Vec<Dynamic> {
         let Some(value) = self.entries.get(entry) else { return Vec::new() };
         value.as_array_ref().map_or_else(|_| vec![value.clone()], |items| items.to_vec())
+    }
+
+    fn texts(&self, entry: &str) -> Vec<String> {
+        self.items(entry).iter().map(ToString::to_string).collect()
+    }
+
+    /// The items that are among the script's roles or messages.
+    fn among(&mut self, entry: &str, declared: &[String]) -> Vec<String> {
+        let (known, unknown): (Vec<_>, Vec<_>) =
+            self.texts(entry).into_iter().partition(|name| declared.contains(name));
+        let (constant, all) = (format!("SHOW.{entry}"), declared.join(", "));
+        for name in unknown {
+            self.warnings.push(say!(
+                "{constant} must be one of {known}, not {name}",
+                constant,
+                known = all,
+                name
+            ));
+        }
+        known
+    }
+
+    fn limit(&mut self) -> Option<i64> {
+        let limit = self.entries.get("limit")?.as_int().ok();
+        if limit.is_none() {
+            self.warnings.push(say!("SHOW.limit must be a number").to_owned());
+        }
+        limit
     }
 
     fn names(&mut self) -> Vec<String> {
@@ -200,7 +271,7 @@ mod tests {
             names: vec!["Ada".to_owned()],
             arrangement: Arrangement::Tree { children: 2 },
             figure: Some(Figure::Plot("round trip".to_owned())),
-            has_labels: false,
+            ..Presentation::default()
         };
         assert_eq!((&show.presentation, &show.arrows[..]), (&expected, &["next".to_owned()][..]));
         assert_eq!(script.warnings(), []);
@@ -216,6 +287,8 @@ mod tests {
             (r#"#{ layout: "star" }"#, "SHOW.layout must be one of ring, tree, not star"),
             (r#"#{ plot: "rtt" }"#, "this.rtt is never set"),
             (r#"#{ arrows: [7] }"#, "this.7 is never set"),
+            (r#"#{ quiet: "ping" }"#, "not ping"),
+            (r#"#{ trouble: "stuck" }"#, "not stuck"),
             ("#{ children: 3 }", "SHOW.children has no effect without SHOW.layout"),
         ] {
             let script = script(show);
@@ -223,7 +296,12 @@ mod tests {
             assert!(warning.what.contains(expected) && warning.line == 2, "{show}: {warning}");
             assert_eq!(script.show(), Some(&Show::default()), "{show}");
         }
-        for show in [r#"#{ plot: "next", clock: "next" }"#, r#"#{ layout: "tree", children: 0 }"#] {
+        for show in [
+            r#"#{ plot: "next", clock: "next" }"#,
+            r#"#{ layout: "tree", children: 0 }"#,
+            r#"#{ plot: "next", limit: "high" }"#,
+            r#"#{ inside: "last" }"#,
+        ] {
             assert_eq!(script(show).warnings().len(), 1, "{show}");
         }
     }

@@ -124,7 +124,7 @@ impl Describe for MultiPaxos {
         MessageView { kind: message.kind(), title: title(message), fields: Vec::new() }
     }
 
-    fn message_label(message: &Message) -> MessageLabel {
+    fn message_label(_: &Self::Config, message: &Message) -> MessageLabel {
         match message {
             Message::Promise { .. } => MessageLabel::Yes,
             Message::Refused { .. } => MessageLabel::No,

@@ -86,7 +86,7 @@ impl Describe for Pbft {
         views::message::view(message)
     }
 
-    fn message_label(message: &Message) -> MessageLabel {
+    fn message_label(_: &Self::Config, message: &Message) -> MessageLabel {
         views::message::label(message)
     }
 

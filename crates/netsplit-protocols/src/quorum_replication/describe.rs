@@ -79,7 +79,7 @@ impl Describe for DeployedQuorums {
         views::message::view(message)
     }
 
-    fn message_label(message: &Rpc) -> MessageLabel {
+    fn message_label(_: &Self::Config, message: &Rpc) -> MessageLabel {
         views::message::label(message)
     }
 

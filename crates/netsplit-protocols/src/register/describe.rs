@@ -101,7 +101,7 @@ impl Describe for Register {
         views::message::view(message)
     }
 
-    fn message_label(message: &Message) -> MessageLabel {
+    fn message_label(_: &Self::Config, message: &Message) -> MessageLabel {
         views::message::label(message)
     }
 

@@ -95,7 +95,8 @@ impl Config {
     pub(super) fn of(settings: &Settings) -> Result<Self, BadSetting> {
         let code = settings.choice("code");
         let (script, described) = known::understand(&text_of(code)).map_err(BadSetting::Combination)?;
-        let presentation = script.show().map(|show| show.presentation.clone().into());
+        let presentation =
+            script.show().filter(|show| show.needs_layout()).map(|show| show.presentation.clone().into());
         Ok(Self {
             script,
             described,
@@ -112,9 +113,13 @@ impl Scripted {
 }
 
 /// Builds the description of a script's declared names. It lives as long as the program; see `known.rs`.
-pub(super) fn describe(names: &Names) -> &'static Description {
+pub(super) fn describe(names: &Names, quiet: &[String]) -> &'static Description {
     let mut letters = String::new();
-    let messages = names.messages.iter().enumerate().map(|(place, name)| message(place, name, &mut letters));
+    let mut tones = [Tone::Contend, Tone::Assent, Tone::Lead, Tone::Info].into_iter().cycle();
+    let messages = names.messages.iter().map(|name| {
+        let tone = if quiet.contains(name) { None } else { tones.next() };
+        message(name, tone.unwrap_or(Tone::Plain), &mut letters)
+    });
     let messages = list([REQUEST, ANSWER].into_iter().chain(messages));
     let mut letters = String::from("c");
     let roles = names.roles.iter().map(|name| role(name, &mut letters));
@@ -196,11 +201,10 @@ fn spaced(name: &str) -> String {
     name.replace('_', " ")
 }
 
-/// Colours are assigned in rotation; a message is identified by its letter and its name.
-fn message(place: usize, name: &str, letters: &mut String) -> MessageKind {
-    const TONES: [Tone; 5] = [Tone::Contend, Tone::Assent, Tone::Lead, Tone::Info, Tone::Plain];
+/// Colours repeat, so a message is identified by its letter and its name.
+fn message(name: &str, tone: Tone, letters: &mut String) -> MessageKind {
     let name = kept(&spaced(name));
-    MessageKind { name, short: name, letter: letter(name, letters), tone: TONES[place % TONES.len()] }
+    MessageKind { name, short: name, letter: letter(name, letters), tone }
 }
 
 /// Leader-like and candidate-like roles look the same as in other protocols.

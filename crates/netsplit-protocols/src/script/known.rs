@@ -17,7 +17,8 @@ const DESCRIPTIONS: usize = 5_000;
 #[derive(Default)]
 struct Known {
     scripts: Vec<(Rc<Script>, &'static Description)>,
-    descriptions: Vec<(Names, &'static Description)>,
+    /// By the declared names, and those of the quiet messages.
+    descriptions: Vec<(Names, Vec<String>, &'static Description)>,
 }
 
 thread_local! {
@@ -31,7 +32,7 @@ pub(super) fn understand(text: &str) -> Result<(Rc<Script>, &'static Description
             return Ok(found.clone());
         }
         let script = Script::new(text).map_err(|mistake: ScriptError| mistake.to_string())?;
-        let about = known.describe(script.names())?;
+        let about = known.describe(script.names(), script.show().map_or(&[], |show| &show.quiet))?;
         let found = (Rc::new(script), about);
         known.scripts.insert(0, found.clone());
         known.scripts.truncate(RECENT);
@@ -40,15 +41,17 @@ pub(super) fn understand(text: &str) -> Result<(Rc<Script>, &'static Description
 }
 
 impl Known {
-    fn describe(&mut self, names: &Names) -> Result<&'static Description, String> {
-        if let Some((_, about)) = self.descriptions.iter().find(|(known, _)| known == names) {
+    fn describe(&mut self, names: &Names, quiet: &[String]) -> Result<&'static Description, String> {
+        if let Some((.., about)) =
+            self.descriptions.iter().find(|known| known.0 == *names && known.1 == quiet)
+        {
             return Ok(about);
         }
         if self.descriptions.len() == DESCRIPTIONS {
             return Err(say!("this page has loaded too many different scripts; reload it").to_owned());
         }
-        let about = about::describe(names);
-        self.descriptions.push((names.clone(), about));
+        let about = about::describe(names, quiet);
+        self.descriptions.push((names.clone(), quiet.to_vec(), about));
         Ok(about)
     }
 }

@@ -6,7 +6,7 @@
 //! | the protocol, its messages and its disk | here |
 //! | a server: its state, and the effects of its handlers | `server.rs` |
 //! | the description, derived from the script's declared names | `about.rs`, `shown.rs` |
-//! | what its `SHOW` asks for | `annotations.rs`, `plot.rs` |
+//! | what its `SHOW` asks for | `annotations.rs`, `labels.rs`, `plot.rs` |
 //! | the cache of compiled scripts | `known.rs` |
 //! | checking its properties, and what they see | `properties.rs`, `scene.rs` |
 //! | the servers and properties without time, for exhaustive search | `transitions/` |

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use netsplit_script::Data;
 use netsplit_script::mistake::place_in;
+use netsplit_script::show::Show;
 use netsplit_sim::describe::display::{Annotations, Presentation};
 use netsplit_sim::describe::state_facts::{ServerFacts, SideFacts, SideWords};
 use netsplit_sim::describe::{Field, LogCell, LogPanel, Panel, TablePanel};
@@ -112,14 +113,19 @@ impl Describe for Scripted {
         _: &Self::Disk,
         view: &NodeView,
     ) -> ServerFacts {
-        let has_role = usize::from(view.role - CLIENT) <= config.script.names().roles.len();
-        let badge = labels::badge(view, has_role);
-        let round = view.fields.iter().find(|field| field.name == ROUND);
+        let role = usize::from(view.role - CLIENT).checked_sub(1);
+        let role = role.and_then(|place| config.script.names().roles.get(place));
+        let show = config.script.show();
+        let chosen = show.and_then(|show| show.fields.as_ref());
+        let badge = labels::badge(view, role.is_some(), chosen.map(|fields| &fields.inside[..]));
+        let round = view.fields.iter().find(|field| field.name == ROUND && chosen.is_none());
         let progress = round.map(|field| format!("{ROUND} {}", field.value)).filter(|text| *text != badge);
         ServerFacts {
             progress,
             stage_badge: Some(badge),
-            has_evident_role: !has_role,
+            beside: chosen.map(|fields| fields.beside.clone()),
+            is_in_trouble: show.zip(role).is_some_and(|(show, role)| show.trouble.contains(role)),
+            has_evident_role: role.is_none_or(|role| labels::is_vague(role)),
             ..ServerFacts::of_view(id, view)
         }
     }
@@ -157,14 +163,16 @@ impl Describe for Scripted {
         SideFacts { words: SideWords::Size(text), able }
     }
 
-    fn message_label(message: &Message) -> MessageLabel {
+    fn message_label(config: &Config, message: &Message) -> MessageLabel {
         match message {
             // A script's values may be counts, which have no letters.
             Message::Client(ClientMessage::Reply(_, crate::kit::client::Answer::Done(_))) => {
                 MessageLabel::Kind
             }
             Message::Client(message) => message.label(),
-            Message::Own(_, _, body) => labels::of_message(body),
+            Message::Own(_, name, body) => {
+                labels::of_message(name.0, body, config.script.show().unwrap_or(&Show::default()))
+            }
         }
     }
 

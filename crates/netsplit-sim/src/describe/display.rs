@@ -14,6 +14,8 @@ pub struct Presentation {
     pub figure: Option<Figure>,
     /// Whether servers have [labels](ServerAnnotation::label), which need room.
     pub has_labels: bool,
+    /// The level that a plot marks.
+    pub limit: Option<i64>,
 }
 
 /// What the stage shows of a message besides its kind.
@@ -26,6 +28,8 @@ pub enum MessageLabel {
     Background,
     /// The value or the count that it carries.
     Carries(String),
+    /// Content that needs no introduction by its kind.
+    Content(String),
     /// It grants what was asked.
     Yes,
     /// It refuses what was asked.

@@ -456,7 +456,7 @@ pub trait Describe: Protocol {
     }
     /// What is drawn on a message besides its kind.
     #[doc(hidden)]
-    fn message_label(_message: &Self::Message) -> display::MessageLabel {
+    fn message_label(_config: &Self::Config, _message: &Self::Message) -> display::MessageLabel {
         display::MessageLabel::Kind
     }
     /// The index of the last log entry that a message carries, if it carries any.

@@ -27,6 +27,10 @@ pub struct ServerFacts {
     pub has_evident_role: bool,
     /// What it is in the middle of, for beside its outline: `round 3`.
     pub progress: Option<String>,
+    /// If set, the stage shows these fields and lists beside it, in place of its first panel.
+    pub beside: Option<Vec<String>>,
+    /// Whether its role is a sign of trouble.
+    pub is_in_trouble: bool,
     /// The log entries of the view that are not writes, by index.
     pub entries: Vec<(u64, EntryKind)>,
     /// The clients' operations in the log entries of the view, by index.

@@ -45,7 +45,8 @@ impl<P: Describe, O: Properties<P>> DisplayRun for Execution<P, O> {
     }
 
     fn message_label(&self, id: MessageId) -> MessageLabel {
-        self.world().message(id).map(P::message_label).unwrap_or_default()
+        let world = self.world();
+        world.message(id).map(|message| P::message_label(world.config(), message)).unwrap_or_default()
     }
 }
 

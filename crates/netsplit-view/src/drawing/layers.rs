@@ -162,6 +162,9 @@ impl StageContent {
 
     /// The class that fills a server, by its value or else by its role.
     pub fn fill_class(&self, server: NodeId) -> Option<&'static str> {
+        if self.facts(server).is_in_trouble {
+            return Some("is-in-trouble");
+        }
         let of_role = self.role_fills.iter().find(|(own, _)| *own == server).map(|(_, class)| *class);
         self.values.class(server).or(of_role.filter(|_| !self.facts(server).is_liar))
     }
@@ -223,11 +226,9 @@ fn show_logs(
         return Content::Nothing;
     }
     let sizes = scene.layout.sizes(scene.size);
-    let logs = Logs::latest(
-        run,
-        table.as_ref().map_or(sizes.cells.clamp(1, logs::MOST_WITHOUT_GAP), log_table::columns),
-    )
-    .foretelling(scenario.flaws.is_empty());
+    let fitting = table.as_ref().map_or(sizes.cells.clamp(1, logs::MOST_WITHOUT_GAP), log_table::columns);
+    let columns = if emphasis::is_calm(run) { fitting.min(logs::MOST_WITHOUT_GAP) } else { fitting };
+    let logs = Logs::latest(run, columns).foretelling(scenario.flaws.is_empty());
     logs.annotate(&mut picture.nodes, facts, sizes, table.is_some());
     let cut_off =
         picture.sides.iter().filter(|side| !side.able).flat_map(|side| side.members.iter().copied());

@@ -72,10 +72,21 @@ pub(crate) fn table(logs: &Logs, area: &Area, cut_off: &[NodeId]) -> Content {
         let ends = [Point::new(x(column), -3.0), Point::new(x(column), height + 2.0)];
         element!("path", "class" = "log-conflict", "d" = svg::path(&ends, false))
     });
+    let stranded = logs.stranded().map(|column| {
+        element!(
+            "rect",
+            "class" = "log-stranded",
+            "x" = x(column),
+            "width" = step,
+            "height" = height,
+            "rx" = "4"
+        )
+    });
     let content = vec![
         Content::List(logs.columns.iter().enumerate().map(index).collect()),
         Content::List(logs.rows.iter().enumerate().map(line).collect()),
         conflict.into(),
+        stranded.into(),
         note(logs, Point::new(width / 2.0, height + LINE - 3.0), area.width).into(),
     ];
     // The ground hides a wall, which runs to the edges of the stage.
@@ -126,6 +137,8 @@ fn note(logs: &Logs, at: Point, room: f64) -> Option<Box<Element>> {
         (say!("Crossed out: will be lost"), Some("is-bad"))
     } else if logs.conflict.is_some() {
         (say!("The logs differ after the line"), Some("is-bad"))
+    } else if logs.stranded().is_some() {
+        (say!("Framed: only on crashed servers"), Some("is-bad"))
     } else {
         (say!("Dashed: not known to be final"), None)
     };

@@ -13,6 +13,13 @@ use super::link_picture::LinkPicture;
 /// The fills for roles that have no colour of their own. Green is left for those that have agreed.
 const FILLS: [&str; 3] = ["holds-a", "holds-d", "holds-b"];
 const AGREED: &str = "holds-c";
+/// Between more servers, even faint links add up to a mesh that hides a star or a ring.
+const MOST_MESHED: u16 = 6;
+
+/// Whether this is a lab with logs in which the visitor has done nothing yet. Its stage then shows fewer details.
+pub(crate) fn is_calm(run: &dyn Run) -> bool {
+    run.extension().pacing.is_some() && run.script().is_empty() && run.facts().log().is_some()
+}
 
 /// The class of a link between servers that has carried a vote, a refusal, or nothing so far. A fault matters more.
 pub(crate) fn link_class(run: &dyn Run, link: &LinkPicture, tallies: &[Tally]) -> Option<&'static str> {
@@ -22,7 +29,8 @@ pub(crate) fn link_class(run: &dyn Run, link: &LinkPicture, tallies: &[Tally]) -
     }
     let both = [Link::new(link.a, link.b), Link::new(link.b, link.a)];
     let is_idle = !both.into_iter().any(|way| run.simulator().has_carried(way));
-    tallies.iter().find_map(|tally| tally.link_class(link)).or(is_idle.then_some("is-idle"))
+    let idle = if run.topology().servers > MOST_MESHED { "is-absent" } else { "is-idle" };
+    tallies.iter().find_map(|tally| tally.link_class(link)).or(is_idle.then_some(idle))
 }
 
 /// The fills of a script's running servers. The role in which most of them began stays blank.

@@ -20,6 +20,8 @@ const MOST_WORDS: usize = 30;
 pub const LEAST_WITH_LETTER: f64 = 6.0;
 /// The most characters of a word on a small stage.
 const BRIEF: usize = 7;
+/// The least width of a stage on which small servers are far enough apart for whole words.
+const WIDE: f64 = 700.0;
 /// How many places a message tries on each side of its link.
 const LANES: u8 = 3;
 
@@ -80,6 +82,34 @@ enum Room {
     Full,
 }
 
+impl Room {
+    fn of(run: &dyn Run, scene: &Scene, messages: usize) -> Self {
+        let (layout, sizes) = (&scene.layout, scene.layout.sizes(scene.size));
+        // A figure or a ring makes the servers smaller, but leaves a wide stage wide.
+        let has_long_links = sizes.node >= 32.0 || layout.plan().is_some() && scene.size.width >= WIDE;
+        if is_crowded(run, messages) || sizes.dot < LEAST_WITH_LETTER {
+            Self::Letter
+        } else if has_long_links && run.topology().servers <= 7 && layout.regions().is_none() {
+            Self::Full
+        } else {
+            Self::Brief
+        }
+    }
+}
+
+fn is_crowded(run: &dyn Run, messages: usize) -> bool {
+    messages > MOST_WORDS || !run.extension().load.is_empty()
+}
+
+/// The kinds of the messages in flight that do not say what they are, so that a legend has to.
+pub fn unnamed_kinds(run: &dyn Run, scene: &Scene) -> Vec<u8> {
+    let mut flights = Vec::new();
+    run.flights(&mut flights);
+    let has_names = Room::of(run, scene, flights.len()) == Room::Full;
+    flights.retain(|flight| !has_names || run.display().message_label(flight.id) == MessageLabel::Background);
+    flights.iter().map(|flight| flight.kind).collect()
+}
+
 fn word(kind: Option<&str>, label: &MessageLabel, room: Room) -> Option<String> {
     let kind = kind.filter(|_| room == Room::Full);
     match (label, kind) {
@@ -87,7 +117,10 @@ fn word(kind: Option<&str>, label: &MessageLabel, room: Room) -> Option<String> 
         (MessageLabel::Background, _) => None,
         (MessageLabel::Kind, kind) => kind.map(str::to_owned),
         (MessageLabel::Carries(value), Some(kind)) => Some(format!("{kind} {value}")),
-        (MessageLabel::Carries(value), None) => (value.chars().count() <= BRIEF).then(|| value.clone()),
+        (MessageLabel::Content(value), Some(_)) => Some(value.clone()),
+        (MessageLabel::Carries(value) | MessageLabel::Content(value), None) => {
+            (value.chars().count() <= BRIEF).then(|| value.clone())
+        }
         (MessageLabel::Yes, kind) => Some(["✓ ", kind.unwrap_or(say!("yes"))].concat()),
         (MessageLabel::No, _) => Some(["✗ ", say!("no")].concat()),
     }
@@ -95,15 +128,8 @@ fn word(kind: Option<&str>, label: &MessageLabel, room: Room) -> Option<String> 
 
 /// Returns the face of each dot, and moves the dots so that no word covers the nodes at the ends of its link.
 pub fn arrange(run: &dyn Run, scene: &Scene, dots: &mut [Dot]) -> Vec<Face> {
-    let (layout, sizes) = (&scene.layout, scene.layout.sizes(scene.size));
-    let is_crowded = dots.len() > MOST_WORDS || !run.extension().load.is_empty();
-    let room = if is_crowded || sizes.dot < LEAST_WITH_LETTER {
-        Room::Letter
-    } else if sizes.node >= 32.0 && run.topology().servers <= 7 && layout.regions().is_none() {
-        Room::Full
-    } else {
-        Room::Brief
-    };
+    let (sizes, room) = (scene.layout.sizes(scene.size), Room::of(run, scene, dots.len()));
+    let is_crowded = is_crowded(run, dots.len());
     let arranged = |dot: &mut Dot| {
         // Finding a message takes time in proportion to their number.
         let label = if is_crowded { MessageLabel::Kind } else { run.display().message_label(dot.id) };

@@ -33,6 +33,7 @@ pub mod scene;
 #[doc(hidden)]
 pub mod sides;
 pub(crate) mod stale_reads;
+pub(crate) mod stores;
 pub(crate) mod voters;
 pub mod wall;
 #[doc(hidden)]

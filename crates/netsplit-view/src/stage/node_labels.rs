@@ -7,10 +7,12 @@ use netsplit_sim::run::Run;
 
 use super::StagePicture;
 use super::board::Board;
+use super::emphasis::is_calm;
 use super::layout::{Layout, Sizes};
 use super::link_picture::{LinkPicture, is_usual};
-use super::node_picture::{ROW_LETTER, StorePicture, named_rows};
+use super::node_picture::StorePicture;
 use super::results::{self, Detail, ResultLine};
+use super::stores::{ROW_LETTER, named_rows};
 use super::voters::Voters;
 use super::words_place::{Area, LINE, NARROW};
 use crate::geometry::{self, Point};
@@ -68,7 +70,7 @@ impl NodeLabels {
             let link = [client.at, layout.at(layout.home(client.id))].map(|at| board.to_px(at));
             space.labels.home_links.push(link);
             // Fewer words are better than words on the client's link, and those are better than none.
-            let off_link = details(board, picture.clients.len()).iter().map(|form| (form, Some(link)));
+            let off_link = details(run, board, picture.clients.len()).iter().map(|form| (form, Some(link)));
             for (&(detail, width, rows), avoided) in
                 off_link.chain(FORMS[3..].iter().map(|form| (form, None)))
             {
@@ -166,8 +168,8 @@ const FORMS: [(Detail, f64, f64); 6] = [
 ];
 
 /// The forms with words that are worth trying on this stage.
-fn details(board: &Board, clients: usize) -> &'static [(Detail, f64, f64)] {
-    match (board.size.width < NARROW, clients) {
+fn details(run: &dyn Run, board: &Board, clients: usize) -> &'static [(Detail, f64, f64)] {
+    match (board.size.width < NARROW || is_calm(run), clients) {
         (false, ..=2) if !board.is_low() => &FORMS[..4],
         (false, ..=6) => &FORMS[1..4],
         _ => &FORMS[2..4],

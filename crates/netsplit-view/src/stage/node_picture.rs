@@ -1,7 +1,7 @@
 //! The view model of a server or client on the stage.
 
 use netsplit_sim::describe::state_facts::{OnlyValue, ServerFacts};
-use netsplit_sim::describe::{LogCell, LogPanel, NodeView, Panel, Role, Shape, TimerView, Tone, Window};
+use netsplit_sim::describe::{LogCell, NodeView, Panel, Role, Shape, TimerView, Tone, Window};
 use netsplit_sim::history::OpRow;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::{Run, Status};
@@ -10,9 +10,9 @@ use netsplit_words::{say, word};
 
 use super::client_group::ClientGroup;
 use super::graph::names::of_author;
-use super::layout::Sizes;
 use super::logs::{Entry, colour};
 use super::scene::Scene;
+use super::stores;
 use crate::format;
 use crate::geometry::Point;
 use crate::svg::path_data::text_width;
@@ -63,6 +63,7 @@ pub struct NodeFacts {
     /// The value that stands inside its outline, in place of its badge.
     pub(crate) value: Option<OnlyValue>,
     pub(crate) has_evident_role: bool,
+    pub(crate) is_in_trouble: bool,
     /// `round 3`.
     pub(crate) progress: Option<String>,
 }
@@ -252,10 +253,18 @@ pub(super) fn node_with_facts(run: &dyn Run, scene: &Scene, id: NodeId) -> (Node
         None => {
             // A script's label stands in place of its list.
             let has_label = run.display().presentation().is_some_and(|it| it.has_labels);
-            let store = if has_label { StorePicture::Nothing } else { store(&view, sizes) };
+            let store = match &facts.beside {
+                Some(names) => stores::chosen(&view, names, sizes),
+                None if has_label => StorePicture::Nothing,
+                None => stores::store(&view, sizes),
+            };
             (of_author(run, view.badge.clone()), facts.brief_badge.clone(), store.below(progress.clone()))
         }
     };
+    // A figure of the clocks says more, and a log or a card has no room for this.
+    let has_figure = run.display().presentation().is_some_and(|it| it.figure.is_some());
+    let is_clock_told = has_room && !has_figure && run.facts().log().is_none();
+    let store = store.below(clock.clone().filter(|_| is_clock_told));
     let entries = match (&store, view.panels.first()) {
         (StorePicture::Log { cells, .. }, Some(Panel::Log(log))) => log.entries
             [log.entries.len() - cells.len()..]
@@ -288,6 +297,7 @@ pub(super) fn node_with_facts(run: &dyn Run, scene: &Scene, id: NodeId) -> (Node
             old_role: None,
             value,
             has_evident_role: facts.has_evident_role,
+            is_in_trouble: facts.is_in_trouble && status == Status::Up,
             progress,
         },
     )
@@ -351,83 +361,6 @@ pub(crate) fn timeout_arc(run: &dyn Run, client: &ClientPicture) -> Option<Timer
     let timer = timers.into_iter().max_by_key(|timer| timer.due_at.since(timer.set_at))?;
     let name = run.about().timers.get(usize::from(timer.timer.0))?.name;
     Some(TimerArc { name, set_at: timer.set_at, due_at: timer.due_at })
-}
-
-fn store(view: &NodeView, sizes: Sizes) -> StorePicture {
-    let room = sizes.cells;
-    match view.panels.first() {
-        Some(Panel::Log(log)) if log.list_name().is_some() => {
-            // A lesson's text may name the items, so even a small stage shows the last few.
-            let least = if sizes.node >= LEAST_WITH_CAPTION { 16 } else { 0 };
-            let letters = ((room as f64 * sizes.cell / ROW_LETTER) as usize).max(least);
-            let row = list_row(log, letters);
-            row.map_or(StorePicture::Nothing, |row| StorePicture::Rows { rows: vec![row], more: 0 })
-        }
-        Some(Panel::Log(log)) if room > 0 && !log.entries.is_empty() => {
-            let shown = log.entries.len().min(room);
-            let cells = log.entries[log.entries.len() - shown..].iter().map(cell).collect();
-            StorePicture::Log { earlier: log.last - shown as u64, cells }
-        }
-        Some(Panel::Table(table)) if room > 0 && !table.rows.is_empty() => {
-            let shown = table.rows.len().min(2);
-            // Show only the key and its value; there is no room for the other columns.
-            let rows = table.rows[..shown].iter().map(|row| row[..row.len().min(2)].join(" ")).collect();
-            StorePicture::Rows { rows, more: (table.rows.len() - shown) as u64 }
-        }
-        _ => StorePicture::Nothing,
-    }
-}
-
-/// A server's data as one row with its name, for where it cannot stand beside the server. The longest form comes first.
-pub(super) fn named_rows(run: &dyn Run, node: &NodePicture) -> Vec<String> {
-    let view = run.node_in(node.id, Window { width: 12, ..Window::END });
-    if run.state_facts().server(node.id, &view).only_value.is_some_and(|value| value.text() == node.badge) {
-        return Vec::new();
-    }
-    let row = |items: &[String], before: &str, after: &str| {
-        format!("{}: {before}{}{after}", node.name, items.join(" ").replace(", ", ","))
-    };
-    let dots = |count: usize, total: u64| if (count as u64) < total { "…" } else { "" };
-    match view.panels.first() {
-        Some(Panel::Log(log)) => {
-            let item = |it: &LogCell| match log.list_name() {
-                Some(_) => it.title.clone(),
-                None => [it.label.clone(), format::subscript(it.epoch)].concat(),
-            };
-            let items = Vec::from_iter(log.entries.iter().map(item));
-            let tail = |count| row(&items[items.len() - count..], dots(count, log.last), "");
-            (1..=items.len().min(3)).rev().map(tail).collect()
-        }
-        Some(Panel::Table(table)) => {
-            let Some(first) = table.rows.first() else { return Vec::new() };
-            // The key and its value, or else the value alone.
-            let (cells, more) = (&first[..first.len().min(2)], dots(1, table.rows.len() as u64));
-            (0..cells.len()).map(|from| row(&cells[from..], "", more)).collect()
-        }
-        _ => Vec::new(),
-    }
-}
-
-/// The width of a letter in a row below a server, in pixels.
-pub(crate) const ROW_LETTER: f64 = 7.3;
-
-/// A list's name with as many of its last items as fit: `votes: 1 3 4`, `log: … 8 9`, or else with its length:
-/// `log (9)`. `None` if the list is empty or nothing fits.
-fn list_row(list: &LogPanel, letters: usize) -> Option<String> {
-    let name = list.list_name().filter(|_| list.last > 0)?;
-    let items: Vec<&str> = list.entries.iter().map(|item| item.title.as_str()).collect();
-    // Without the brackets, `votes: 0` would read as a count.
-    if let ([item], 1) = (&items[..], list.last)
-        && item.parse::<i64>().is_ok()
-    {
-        return Some(format!("{name}: [{item}]")).filter(|row| row.chars().count() <= letters);
-    }
-    // An item takes at least a letter and a space.
-    let tails = (1..=items.len().min(letters / 2)).rev().map(|count| {
-        let earlier = if (count as u64) < list.last { "… " } else { "" };
-        format!("{name}: {earlier}{}", items[items.len() - count..].join(" "))
-    });
-    tails.chain([format!("{name} ({})", list.last)]).find(|row| row.chars().count() <= letters)
 }
 
 /// Converts a log entry to a cell.

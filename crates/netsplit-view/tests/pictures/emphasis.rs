@@ -1,6 +1,7 @@
 //! What stands out on the stage, and what recedes or goes.
 
 use netsplit_sim::id::NodeId;
+use netsplit_view::stage::node_picture::StorePicture;
 
 use super::stories::of_gallery;
 
@@ -42,5 +43,31 @@ fn words_that_say_nothing_are_left_out() {
                 "{path}"
             );
         }
+    }
+}
+
+#[test]
+fn a_server_has_the_fields_that_its_script_chooses_and_a_wrong_clock() {
+    for (path, at, server, badge, row) in [
+        ("script/swim-pause", 4_820, 0, "", "removed: [3]"),
+        ("script/ben-or-no-coin", 1, 0, "vote 0", "round: 1"),
+        ("script/broadcast-causal", 139, 3, "", "held: B1 A2"),
+        ("register/ap-skewed-clock", 900, 0, "x=A", "clock +500 ms"),
+    ] {
+        let mut story = of_gallery(path);
+        story.pass(at);
+        let node = &story.content().picture.nodes[server];
+        let rows = StorePicture::Rows { rows: vec![row.to_owned()], more: 0 };
+        assert_eq!((node.badge.as_str(), &node.store), (badge, &rows), "{path}");
+    }
+}
+
+#[test]
+fn only_the_servers_in_trouble_are_red() {
+    let mut story = of_gallery(HERD);
+    story.pass(2_280);
+    let content = story.content();
+    for node in &content.picture.nodes {
+        assert_eq!(content.fill_class(node.id) == Some("is-in-trouble"), node.role.name == "starting");
     }
 }

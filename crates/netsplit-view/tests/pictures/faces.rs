@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_sim::intervention::Intervention;
-use netsplit_view::stage::faces::{Face, Ink, arrange, fan_out, message_at};
+use netsplit_view::stage::faces::{Face, Ink, arrange, fan_out, message_at, unnamed_kinds};
 use netsplit_view::stage::flights::{Dot, DotLook, Flights, Motion};
 
 use super::stories::{Story, of_gallery};
@@ -37,7 +37,10 @@ fn a_message_shows_what_it_carries_along_its_whole_way() {
         ("multi-paxos/minority-leader", "✓ promise", false),
         ("quorum-replication/stale-read", "answer A", false),
         ("register/lab-cp", "store A", false),
-        ("script/lamports-clock", "note 1", false),
+        ("script/lamports-clock", "1", false),
+        ("script/causal-store", "Pizza?", false),
+        ("script/ring-election", "number 968", false),
+        ("script/swim-indirect", "ping req", false),
         ("script/lease-lock", "write 1", false),
         ("script/two-phase-commit", "✓ vote", false),
     ] {
@@ -45,6 +48,18 @@ fn a_message_shows_what_it_carries_along_its_whole_way() {
         assert!(words.contains(&(word.to_owned(), is_refusal)), "{path}: {words:?}");
         assert!(!words.contains(&("heartbeat".to_owned(), false)), "{path}");
     }
+}
+
+#[test]
+fn a_quiet_message_has_no_word_and_the_legend_names_it() {
+    assert!(words("script/bully-election").iter().all(|(word, _)| word != "are you normal"));
+    let (mut story, mut unnamed) = (of_gallery("script/swim-indirect"), BTreeSet::new());
+    for _ in 0..500 {
+        story.pass(4);
+        let kinds = unnamed_kinds(&*story.run, &story.scene).into_iter();
+        unnamed.extend(kinds.map(|kind| story.run.about().messages[usize::from(kind)].short));
+    }
+    assert_eq!(unnamed, BTreeSet::from(["ack", "ping"]));
 }
 
 #[test]

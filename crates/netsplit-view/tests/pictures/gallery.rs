@@ -2,6 +2,7 @@
 
 use netsplit_scenarios::gallery::gallery;
 use netsplit_sim::intervention::Intervention;
+use netsplit_view::picture::{Options, Subject, What, svg};
 use netsplit_view::stage::wall;
 
 use super::stories::{Story, of_gallery};
@@ -28,4 +29,18 @@ fn every_wall_drawn_in_the_gallery_shows_what_it_cuts() {
         }
     }
     assert!(drawn > 0, "no wall is drawn in the gallery");
+}
+
+#[test]
+fn a_picture_has_the_number_that_its_scenario_is_about() {
+    for (path, millis, words) in [
+        ("services/far-users", 3_000, ">median 292 ms<"),
+        ("script/phi-accrual-pause", 1_200, ">limit 8<"),
+        ("script/phi-accrual-pause", 1_200, ">phi<"),
+    ] {
+        let mut story = of_gallery(path);
+        story.pass(millis);
+        let picture = svg(&Subject::new(&story.record, &*story.run), What::Stage, &Options::default());
+        assert!(picture.contains(words), "{path}: {words}");
+    }
 }

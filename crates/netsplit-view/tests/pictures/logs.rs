@@ -5,6 +5,7 @@ use netsplit_scenarios::gallery;
 use netsplit_scenarios::open::open;
 use netsplit_sim::describe::Mark;
 use netsplit_sim::id::NodeId;
+use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::time::SimTime;
 use netsplit_view::panels::log_markers::{LogMarkers, MarkerKind};
 use netsplit_view::panels::log_table::{list_names, list_table};
@@ -57,4 +58,20 @@ fn nothing_is_crossed_out_once_a_flaw_has_violated_the_commit_rule() {
         svg(&subject, What::Stage, &Options::default()).contains("will be lost")
     };
     assert!(crosses_out(None, 1_545) && !crosses_out(Some("commit-old-terms"), 1_480));
+}
+
+#[test]
+fn an_entry_is_framed_while_only_crashed_servers_have_it() {
+    let mut story = stories::first(Mark::Election);
+    let is_framed = |story: &stories::Story| {
+        svg(&Subject::new(&story.record, &*story.run), What::Stage, &Options::default()).contains("Framed:")
+    };
+    // The new leader has an entry that it has not replicated yet.
+    let leader = story.leader();
+    story.pass(5);
+    assert!(!is_framed(&story));
+    story.run.intervene(Intervention::Crash(leader, CrashKind::KeepWritten)).expect("it runs");
+    assert!(is_framed(&story));
+    story.run.intervene(Intervention::Restart(leader)).expect("it is down");
+    assert!(!is_framed(&story));
 }

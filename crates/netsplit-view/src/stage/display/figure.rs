@@ -17,6 +17,8 @@ use super::{Plan, blocks};
 
 /// The font size of everything but the heading, as in display.css.
 pub(super) const LETTERS: f64 = tokens::NOTE;
+/// How the name of a plotted field begins if it counts thousandths, since scripts have no fractions.
+pub(super) const THOUSANDTHS: &str = "milli ";
 const PADDING: f64 = 10.0;
 const HEADING: f64 = 21.0;
 
@@ -33,7 +35,7 @@ pub(super) fn text(class: &'static str, at: Point, anchor: &'static str, words: 
 
 fn heading(figure: &Figure) -> String {
     match figure {
-        Figure::Plot(name) => name.replace('_', " "),
+        Figure::Plot(name) => name.strip_prefix(THOUSANDTHS).unwrap_or(name).to_owned(),
         Figure::Total(name) => say!("{name}, all servers together", name = name.replace('_', " ")),
         Figure::Clocks => say!("Clocks: difference from true time in ms").to_owned(),
         Figure::Blocks => say!("Chain of blocks").to_owned(),

@@ -11,7 +11,7 @@ use crate::svg::element::{Content, element};
 use crate::svg::measure::{self, Weight};
 use crate::svg::path_data::path;
 
-use super::figure::{LETTERS, text, tone};
+use super::figure::{LETTERS, THOUSANDTHS, text, tone};
 use super::names;
 use super::scale::{self, multiples, round_step, thinned};
 
@@ -45,6 +45,8 @@ pub(super) struct Lines {
     servers: Vec<(NodeId, Vec<Vec<Sample>>)>,
     is_clocks: bool,
     is_total: bool,
+    /// Whether the values are thousandths.
+    is_scaled: bool,
 }
 
 /// Converts times and values to pixels.
@@ -96,11 +98,16 @@ impl Lines {
             servers: (0..u16::MAX).zip(&plot.lines).filter_map(visible).collect(),
             is_clocks: *figure == Figure::Clocks,
             is_total: matches!(figure, Figure::Total(_)),
+            is_scaled: matches!(figure, Figure::Plot(name) if name.starts_with(THOUSANDTHS)),
         }
     }
 
     fn number(&self, value: f64) -> String {
-        if self.is_clocks { scale::thousandths(value) } else { scale::whole(value) }
+        match self {
+            Self { is_clocks: true, .. } => scale::thousandths(value),
+            Self { is_scaled: true, .. } => scale::thousandths(value).trim_start_matches('+').to_owned(),
+            _ => scale::whole(value),
+        }
     }
 
     /// The last sample of each server.
@@ -135,10 +142,10 @@ impl Lines {
         say!("Latest values: {values}.", values = values.join("; "))
     }
 
-    /// The lowest and the highest level, which include zero, and the step between levels.
-    fn range(&self, height: f64) -> (f64, f64, f64) {
+    /// The lowest and the highest level, which include zero and the limit, and the step between levels.
+    fn range(&self, height: f64, limit: f64) -> (f64, f64, f64) {
         let samples = self.servers.iter().flat_map(|(_, periods)| periods).flatten();
-        let (low, high) = samples.fold((0.0_f64, 0.0_f64), |(low, high), sample| {
+        let (low, high) = samples.fold((limit.min(0.0), limit.max(0.0)), |(low, high), sample| {
             (low.min(sample.value - sample.uncertainty), high.max(sample.value + sample.uncertainty))
         });
         // Clocks get at least a millisecond on both sides of true time.
@@ -155,7 +162,8 @@ impl Lines {
         selected: Option<NodeId>,
     ) -> Vec<Content> {
         let height = area.height - 22.0;
-        let (low, high, step) = self.range(height);
+        let limit = presentation.limit.map(|limit| limit as f64);
+        let (low, high, step) = self.range(height, limit.unwrap_or(0.0));
         let width = |words: &str| measure::width(words, LETTERS, Weight::Strong);
         let zero = if self.is_clocks { say!("true time") } else { "0" };
         let level = |value: f64| if value == 0.0 { zero.to_owned() } else { self.number(value) };
@@ -181,6 +189,7 @@ impl Lines {
             let at = axes.at(time, low) + Point::new(0.0, 12.0);
             content.push(text("figure-note", at, "middle", scale::seconds(time)));
         }
+        content.extend(limit.map(|limit| self.limit(&axes, limit)));
         let selected =
             selected.filter(|id| !self.is_total && self.servers.iter().any(|(other, _)| other == id));
         let lines = self.servers.iter().map(|(id, periods)| line(&axes, *id, periods, selected));
@@ -189,6 +198,15 @@ impl Lines {
             Content::List(lines.collect()),
             self.names(presentation, &axes, right, selected),
         ]
+    }
+
+    fn limit(&self, axes: &Axes, value: f64) -> Content {
+        let ends = [self.from, self.to].map(|time| axes.at(time, value));
+        let words = say!("limit {value}", value = self.number(value));
+        Content::List(vec![
+            element!("path", "class" = "figure-level is-limit", "d" = path(&ends, false)).into(),
+            text("figure-name", ends[0] + Point::new(4.0, 13.0), "start", words),
+        ])
     }
 
     /// The names at the ends of the lines, moved apart. If they do not all fit, neighbors share a row.

@@ -24,7 +24,8 @@ fn servers_labels_and_the_figure_keep_clear_of_each_other() {
         for (width, height) in [(1_044.0, 536.0), (520.0, 536.0), (664.0, 400.0), (390.0, 420.0)] {
             let size = Board::new(width, height).size;
             let figure = Some(Figure::Clocks);
-            let presentation = Presentation { arrangement, figure, has_labels: true, names: Vec::new() };
+            let presentation =
+                Presentation { arrangement, figure, has_labels: true, ..Presentation::default() };
             let mut layout = Layout::new(Topology { servers, clients: 0 }, &[]);
             plan::arrange_for(Rc::new(presentation), &mut layout, size);
             let side = 1.4 * layout.sizes(size).node;

@@ -165,6 +165,18 @@ impl Logs {
         }
     }
 
+    /// The first column in which only crashed servers have an entry, while some other server runs.
+    pub(crate) fn stranded(&self) -> Option<usize> {
+        let (down, up): (Vec<&Row>, Vec<&Row>) =
+            self.rows.iter().partition(|row| row.status == Status::Crashed);
+        let has = |rows: &[&Row], column: usize| rows.iter().any(|row| row.entries[column].is_some());
+        // A log that goes on later has this entry in its snapshot.
+        let is_missing = |column: usize| (column..self.columns.len()).all(|later| !has(&up, later));
+        let reaches_end = self.columns.last().copied().flatten() >= Some(self.last);
+        (0..self.columns.len())
+            .find(|&column| reaches_end && !up.is_empty() && has(&down, column) && is_missing(column))
+    }
+
     /// The entries of all rows.
     pub fn entries(&self) -> impl Iterator<Item = &Entry> {
         self.rows.iter().flat_map(|row| row.entries.iter().flatten())

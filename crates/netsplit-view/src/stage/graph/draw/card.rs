@@ -3,6 +3,7 @@
 use netsplit_sim::describe::graph::{Group, Symbol};
 use netsplit_words::say;
 
+use crate::format;
 use crate::geometry::Point;
 use crate::stage::graph::card::{Card, Form};
 use crate::svg::element::{Content, element, tone_class};
@@ -45,6 +46,7 @@ pub(super) fn card(card: &Card, group: &Group, figures: &Figures, form: Form) ->
             icon(group.symbol, Point::new(11.0, 9.5), false),
             small_name(Point::new(20.0, 13.0), width - 22.0),
             bar(figures, Point::new(6.0, height - 5.5), width - 12.0),
+            brief_latency(figures, card.area.size),
         ],
         Form::Flat => vec![
             icon(group.symbol, Point::new(12.0, height / 2.0), false),
@@ -72,7 +74,8 @@ fn heading(group: &Group, width: f64) -> Content {
         (group.name.as_str(), width - 42.0, Point::new(38.0, 18.0), Point::new(38.0, 32.0));
     let fits = |line: &str| clipped(line, NAME * BOLD, room) == line;
     let gap = name.match_indices([' ', '-']).map(|(at, _)| at + 1).rfind(|at| fits(name[..*at].trim_end()));
-    let caption = text("part-note", lower, clipped(group.caption, NOTE, width - 40.0));
+    let caption = if group.caption == name { "" } else { group.caption };
+    let caption = text("part-note", lower, clipped(caption, NOTE, width - 40.0));
     Content::List(match gap {
         _ if fits(name) => vec![text("part-name", upper, name.to_owned()), caption],
         Some(at) => vec![
@@ -87,6 +90,7 @@ fn heading(group: &Group, width: f64) -> Content {
 fn summary(group: &Group, figures: &Figures) -> String {
     let mut words = vec![group.name.clone(), group.caption.to_owned(), figures.rate_text()];
     words.extend(figures.utilization.map(|share| say!("{share} busy", share = percent(share))));
+    words.extend(figures.latency_text());
     words.extend(figures.queue_text());
     words.extend(figures.gauge_text());
     words.extend(figures.error_share().map(errors_text));
@@ -106,10 +110,18 @@ fn footer(figures: &Figures, size: Point) -> Content {
     let room = size.x - 18.0 - text_width(&errors, NOTE * BOLD);
     Content::List(vec![
         bar(figures, Point::new(9.0, upper - 5.0), length),
+        text("part-name", Point::new(9.0, upper), figures.latency_text().unwrap_or_default()),
         text("part-note is-right", Point::new(right, upper), busy),
         text("part-note", Point::new(9.0, lower), clipped(&figure, NOTE, room)),
         text("part-note is-right is-errors", Point::new(right, lower), errors),
     ])
+}
+
+/// The latency in the corner of a small card, if its members leave room for that.
+fn brief_latency(figures: &Figures, size: Point) -> Content {
+    let words = figures.latency.map(format::duration);
+    let fitting = words.filter(|words| text_width(words, NOTE) < size.x / 2.0 - 6.0);
+    fitting.map_or(Content::Nothing, |words| text("part-note is-right", size - Point::new(4.0, 5.0), words))
 }
 
 /// The utilization, or else the gauge.

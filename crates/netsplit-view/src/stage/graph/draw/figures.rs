@@ -1,7 +1,9 @@
 //! The activity of a card's members in sum, and its wording.
 
 use netsplit_sim::describe::graph::{Activity, Graph, JobCounts, Usage};
+use netsplit_sim::history::{OpRow, Outcome};
 use netsplit_sim::run::{Run, Status};
+use netsplit_sim::time::SimDuration;
 use netsplit_words::say;
 
 use crate::format::{self, rate_text};
@@ -18,6 +20,8 @@ pub(super) struct Figures {
     jobs: Option<JobCounts>,
     pub(super) utilization: Option<f32>,
     pub(super) gauge: Option<(String, f32)>,
+    /// The median time that the latest answers to its clients took.
+    pub(super) latency: Option<SimDuration>,
     /// Whether all members have crashed.
     pub(super) is_down: bool,
 }
@@ -39,7 +43,7 @@ impl Figures {
                 figures.answers += flow.answers;
                 figures.errors += flow.errors;
             }
-            return figures;
+            return Self { latency: latency(run, card), ..figures };
         }
         let alive = || card.members.iter().filter(|id| run.status(**id) != Status::Crashed);
         let servers = alive().filter_map(|id| activity.servers.get(usize::from(id.index())));
@@ -64,6 +68,10 @@ impl Figures {
         flow(self.rate)
     }
 
+    pub(super) fn latency_text(&self) -> Option<String> {
+        self.latency.map(|median| say!("median {time}", time = format::duration(median)))
+    }
+
     pub(super) fn queue_text(&self) -> Option<String> {
         let (waiting, dead) = self.jobs.map_or((0, 0), |jobs| (jobs.waiting, jobs.dead));
         match (format::grouped(self.queue + waiting), dead) {
@@ -79,6 +87,21 @@ impl Figures {
     pub(super) fn error_share(&self) -> Option<f32> {
         error_share(self.answers, self.errors)
     }
+}
+
+fn latency(run: &dyn Run, card: &Card) -> Option<SimDuration> {
+    /// How many requests are searched for answers, and how many answers count.
+    const SEARCHED: usize = 1_000;
+    const COUNTED: usize = 31;
+    let took = |row: &OpRow| match row.returned_by(run.step())? {
+        (end, Outcome::Ok(_) | Outcome::Many(_)) => Some(end.time.since(row.invoked.time)),
+        _ => None,
+    };
+    let own = run.history().iter().rev().take(SEARCHED).filter(|row| card.members.contains(&row.client));
+    let ended = own.filter(|row| row.returned_by(run.step()).is_some()).take(COUNTED);
+    let mut times = Vec::from_iter(ended.filter_map(took));
+    tiny_sort::stable::sort(&mut times);
+    times.get(times.len() / 2).copied()
 }
 
 fn mean(values: impl Iterator<Item = f32>) -> Option<f32> {
