@@ -1,5 +1,8 @@
 //! Tries every schedule of a script within [`Bounds`], and claims no more than that.
 //!
+//! Stateright 0.31 cannot be used here. It needs threads and the system clock, which the page lacks, and states that
+//! are `Send` and `Sync`, which Rhai's values are not.
+//!
 //! | concept | file |
 //! |---|---|
 //! | the search and its result | this file |
