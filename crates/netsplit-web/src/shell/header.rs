@@ -11,8 +11,12 @@ use crate::state::model::Model;
 use crate::state::msg::{Dialog, Msg, Origin, Panel, Popover};
 use crate::state::options::Lock;
 use crate::state::stage_contract::AppHandle;
+use crate::widgets::actions::first_lesson;
 use crate::widgets::button::{ButtonStyle, button, icon_key};
 use crate::widgets::icon::Icon;
+
+/// The least width at which a short header has room for one more item beside the labs.
+const ROOMY: f64 = 370.0;
 
 /// The header bar.
 pub fn header(app: &AppHandle, model: &Model, room: Header) -> Html {
@@ -23,11 +27,13 @@ pub fn header(app: &AppHandle, model: &Model, room: Header) -> Html {
     let protocol = session.run().about().title;
     let title = Some(model.title()).filter(|title| !title.is_empty()).unwrap_or(protocol);
     let (is_short, has_labs) = (room == Header::Short, has_labs(model, room));
+    // Beside the labs, a short header has room for the product's name until Undo needs it.
+    let is_branded = is_short && has_labs && model.layout().width >= ROOMY && !model.sides().can_undo();
     html! {
         <header class={classes!("bar", is_short.then_some("is-short"))}>
             if !is_short { <span class="brand">{ "Netsplit" }</span> }
             if has_labs { <nav class="labs" aria-label={say!("Labs")}>{ labs(app, model) }</nav> }
-            <h1 class="crumb-head">
+            <h1 class={classes!("crumb-head", is_branded.then_some("has-brand"))}>
                 <button
                     type="button"
                     class="button crumb"
@@ -36,6 +42,7 @@ pub fn header(app: &AppHandle, model: &Model, room: Header) -> Html {
                     title={locked}
                     onclick={app.sends(Msg::OpenDialog(Dialog::Gallery))}
                 >
+                    if is_branded { <span class="brand">{ "Netsplit" }</span> }
                     if title != protocol && room == Header::Full {
                         <span class="protocol">{ protocol }</span>
                         <span class="sep protocol" aria-hidden="true">{ "›" }</span>
@@ -70,12 +77,7 @@ pub(super) fn has_labs(model: &Model, room: Header) -> bool {
 
 /// Whether the header has room for Undo. Otherwise the menu has it.
 pub(super) fn has_undo(model: &Model) -> bool {
-    model.layout().width >= 370.0 || model.lab().is_none()
-}
-
-/// The way on for somebody who has come without a link.
-pub(super) fn first_lesson(app: &AppHandle, style: ButtonStyle) -> Html {
-    button(style, say!("First lesson"), app.sends(Msg::Open("#lesson=first-cut".to_owned(), Origin::Inside)))
+    model.layout().width >= ROOMY || model.lab().is_none()
 }
 
 fn end_comparison(app: &AppHandle, room: Header) -> Html {

@@ -66,7 +66,8 @@ pub(super) fn invitation(props: &StageProps, controller: &StageController, shown
     let corner = free_corner(layout, board).filter(|_| layout.diagram().is_none());
     let is_new = shown.untouched && !controller.hand.invited && (shown.served || !props.playing);
     let waits = |model: &Model| {
-        let invites = is_new && corner.is_some() && model.lesson().is_none();
+        // On a narrow stage it would cover the scenario's subject.
+        let invites = is_new && corner.is_some() && model.lesson().is_none() && !props.layout.rows.is_narrow;
         // A lesson has walls of its own, until it asks for the reader's.
         let is_wanted = model.task() != Task::Read && !model.predicts();
         (invites || (!has_palette && is_wanted) || model.lab().is_some())

@@ -1,4 +1,4 @@
-//! What the legend explains: only what the run has shown.
+//! What the legend explains: only what the stage has shown without naming it.
 
 use std::collections::BTreeSet;
 
@@ -21,11 +21,11 @@ pub struct Legend {
 }
 
 impl Legend {
-    /// The legend of a drawing in which these roles have appeared as letters.
-    pub(super) fn of(run: &dyn Run, content: &StageContent, roles: &BTreeSet<&'static str>) -> Self {
+    /// The legend of a drawing in which these roles and kinds of messages have appeared as letters.
+    pub(super) fn of(run: &dyn Run, content: &StageContent, lettered: &BTreeSet<&'static str>) -> Self {
         let (nodes, clients) = (&content.picture.nodes, &content.picture.clients);
         Self {
-            items: items(run, &|role| roles.contains(role)),
+            items: items(run, &|name| lettered.contains(name)),
             has_cells: nodes.iter().any(|node| matches!(node.store, StorePicture::Log { .. })),
             // The arcs of clients come and go, but the legend must not.
             has_arcs: nodes.iter().any(|it| it.timer.is_some())
@@ -34,7 +34,7 @@ impl Legend {
         }
     }
 
-    /// The legend away from the stage, where it cannot know which roles are drawn as letters.
+    /// The legend away from the stage, where it cannot know what is drawn as letters.
     pub(crate) fn whole(run: &dyn Run) -> Self {
         Self { items: items(run, &|_| true), has_arcs: true, ..Self::default() }
     }
@@ -47,7 +47,8 @@ fn items(run: &dyn Run, is_lettered: &dyn Fn(&str) -> bool) -> Vec<LegendItem> {
     };
     let known = |item: &LegendItem| match item.kind {
         LegendKind::Role => is_lettered(item.text),
-        LegendKind::Message => sent(item),
+        // The messages of a graph are too fast to be seen in every snapshot.
+        LegendKind::Message => sent(item) && (run.map().is_some() || is_lettered(item.text)),
     };
     // In a graph, a server in the first role shows no letter.
     stage::legend(run.about()).into_iter().skip(usize::from(run.map().is_some())).filter(known).collect()

@@ -31,8 +31,10 @@ use netsplit_view::stage::board::Board;
 /// What a stage remembers from one snapshot to the next.
 #[derive(Default)]
 pub struct Memory {
-    /// The roles seen as letters so far.
-    roles: BTreeSet<&'static str>,
+    /// The roles and the kinds of messages seen as letters so far.
+    lettered: BTreeSet<&'static str>,
+    /// The run in which they were seen.
+    run: u64,
     sentences: SentenceChooser,
 }
 
@@ -92,9 +94,16 @@ impl StageSnapshot {
         let radius = scene.layout.sizes(scene.size).node;
         let lettered =
             content.picture.nodes.iter().filter(|node| content.facts(node.id).has_letter(node, radius));
-        memory.roles.extend(lettered.map(|node| node.role.name));
+        if std::mem::replace(&mut memory.run, model.runs()) != model.runs() {
+            memory.lettered.clear();
+        }
+        memory.lettered.extend(lettered.map(|node| node.role.name));
+        let kinds = faces::unnamed_kinds(run, &scene).into_iter();
+        memory
+            .lettered
+            .extend(kinds.filter_map(|kind| Some(run.about().messages.get(usize::from(kind))?.short)));
         Self {
-            legend: Legend::of(run, &content, &memory.roles),
+            legend: Legend::of(run, &content, &memory.lettered),
             content,
             sentence: memory.sentences.choose(model, side),
             papers: run.papers(),

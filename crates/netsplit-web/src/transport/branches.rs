@@ -1,4 +1,4 @@
-//! The branches under the timeline, one row each, on the timeline's scale: where each forked, how far it has
+//! The branches above the timeline, one row each, on the timeline's scale: where each forked, how far it has
 //! been simulated, and its outcome. Clicking a branch shows it.
 
 use netsplit_sim::time::SimTime;

@@ -45,3 +45,8 @@ pub(crate) fn find_a_run(app: &AppHandle, style: ButtonStyle) -> Html {
     let title = say!("Try thousands of runs with faults, to find one that fails");
     html! { <button type="button" class={style.class()} {title} {onclick}>{ Panel::Find.title() }</button> }
 }
+
+/// The way on for somebody who has come without a link.
+pub(crate) fn first_lesson(app: &AppHandle, style: ButtonStyle) -> Html {
+    button(style, say!("First lesson"), app.sends(Msg::Open("#lesson=first-cut".to_owned(), Origin::Inside)))
+}
