@@ -79,6 +79,13 @@ fn impossible_logs_have_their_reason_and_their_entries_are_marked() {
 }
 
 #[test]
+fn an_undecided_table_is_not_played_and_names_the_bounds_of_the_search() {
+    let result = play("raft; A: 1; B: 1; C: 2 3; D: 5 5; E: 5 6").lines.remove(0);
+    assert_eq!(result.verdict, Verdict::NotPlayed);
+    assert!(result.sentences[0].contains("overwrite up to 3 logs"), "{result:?}");
+}
+
+#[test]
 fn unfolding_keeps_the_logs_and_the_later_lines() {
     let folded = draft("raft # ours; A: 1 1 2; B: 1 1 3; C: 1; \"Here\"; can entry 3 of A be lost?");
     for (step, expected) in [(1, "expect A has 1 1 2"), (2, "expect A has 1 1 3 N")] {

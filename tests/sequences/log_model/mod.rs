@@ -113,6 +113,26 @@ fn large_tables_from_legal_histories_are_reached() {
     }
 }
 
+/// A SAT solver has shown that each of these can occur, but not unless a leader overwrites a log.
+const OVERWRITTEN: [&str; 6] = [
+    "1; 1; 2; 4; 4 4; 4 5",
+    "1; 1; 2; 4; 4 4; 4 6",
+    "3; 3; 4; 6; 6; 7 7; 7 8",
+    // The carrier of an old entry ends with a part of its own log, so it is overwritten twice.
+    "1; 1 1; 1 1; 1 4; 2; 6 6; 6 8",
+    "3 4; 3 3; 7 8; 2; 3 3; 2; 7 7",
+    "1 1; 3; 1 1; 5 5; 3; 1 7 7; 1 7 8",
+];
+
+#[test]
+fn tables_that_need_an_overwritten_entry_are_reached() {
+    for seed in 0..few(240) {
+        let rows = OVERWRITTEN[seed as usize % OVERWRITTEN.len()].split(';');
+        let table = tables::stretched(&mut Dice::new(seed, 0), rows.map(Log::parse).collect());
+        assert_eq!(history(&table).err(), None, "{}", typed(&table));
+    }
+}
+
 #[test]
 fn few_tables_of_five_servers_that_obey_log_matching_are_undecided() {
     let size = Size { servers: 5, entries: 12, terms: 8 };

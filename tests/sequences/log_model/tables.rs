@@ -30,6 +30,17 @@ pub fn shuffled(dice: &mut Dice, mut table: Table) -> Table {
     table
 }
 
+/// The table in another order, with later terms, and each entry repeated. If it can occur, so can the result.
+pub fn stretched(dice: &mut Dice, table: Table) -> Table {
+    let (gap_after, gap, copies) = (up_to(dice, 8).into(), up_to(dice, 3), dice.pick(&[1, 2, 4]));
+    let later = |term: u64| if term > gap_after { term + u64::from(gap) } else { term };
+    let stretch = |log: Log| {
+        let terms = log.entries().flat_map(|entry| vec![later(entry.term); copies]);
+        terms.fold(Log::EMPTY, Log::appended)
+    };
+    shuffled(dice, table.into_iter().map(stretch).collect())
+}
+
 /// The end of a legal history: each leader writes up to three entries, and sends prefixes to some servers.
 pub fn from_history(dice: &mut Dice, size: Size) -> Table {
     let mut table = vec![Log::EMPTY; size.servers];

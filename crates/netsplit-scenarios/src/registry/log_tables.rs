@@ -1,7 +1,7 @@
 //! Which runs have answers to questions about their logs, and the words for those answers. Only sequences ask, so all
 //! of this loads with them.
 
-use netsplit_protocols::raft::tables::Election;
+use netsplit_protocols::raft::tables::{Election, MOST_REPLACED, MOST_STATES};
 pub(crate) use netsplit_protocols::raft::tables::{Log, Loss, Move, Obstacle, Place, Reach, lose, reach};
 use netsplit_words::say;
 
@@ -32,6 +32,16 @@ pub(crate) fn unmet_assumption(scenario: &Scenario) -> Option<String> {
         name,
         value
     ))
+}
+
+/// Why a table is undecided.
+pub(crate) fn bounds() -> String {
+    say!(
+        "No history was found for these logs, and no proof that there is none. The search lets leaders overwrite up to \
+         {logs} logs, and gives up after {states} such cases.",
+        logs = MOST_REPLACED,
+        states = MOST_STATES
+    )
 }
 
 /// The entries that an obstacle is about.

@@ -2,51 +2,95 @@
 //!
 //! An empty log votes for everybody, so each server gets its entries as late as it can: undoing a round empties every
 //! log that its leader can have supplied. A term with entries then leaves no choice. A term without any may still have
-//! had a leader, who only passed old entries on; so may the terms after the last entry. Histories that overwrite
-//! entries are not tried.
+//! had a leader, who only passed old entries on; so may the terms after the last entry.
+//!
+//! A few tables need more. An old entry must sometimes be passed on so late that no log of the table could still win
+//! the election. Its carrier then wins with a newer entry of its own, and is overwritten afterwards. So the search can
+//! also suppose that a round has replaced a log that was not empty. That part is bounded, and not complete.
+
+use std::rc::Rc;
 
 use super::{Log, Move, before, can_win, last_term};
+
+/// The search lets leaders replace so many logs that are not empty.
+pub const MOST_REPLACED: usize = 3;
+/// It gives up after so many states with such a log, since it runs for each key press.
+pub const MOST_STATES: usize = 3_000;
 
 /// The logs before some term, and the rounds that lead from them to the table.
 #[derive(Clone)]
 struct Earlier {
     logs: Vec<Log>,
     /// The last round first.
-    rounds: Vec<Vec<Move>>,
+    rounds: Vec<Rc<[Move]>>,
+    /// How many logs those rounds replace that were not empty.
+    replaced: usize,
 }
 
-/// A history with as few leaders as possible, for a table whose shape is right.
-pub(super) fn find(logs: &[Log]) -> Option<Vec<Move>> {
+/// A history that replaces no log, and has as few leaders as possible. The table's shape must be right.
+pub(super) fn without_overwriting(logs: &[Log]) -> Option<Vec<Move>> {
+    find(logs, 0, &mut 0)
+}
+
+/// A history that replaces as few logs as the search can.
+pub(super) fn with_overwriting(logs: &[Log]) -> Option<Vec<Move>> {
+    let mut budget = MOST_STATES;
+    (1..=MOST_REPLACED).find_map(|most| find(logs, most, &mut budget))
+}
+
+fn find(logs: &[Log], most_replaced: usize, budget: &mut usize) -> Option<Vec<Move>> {
     let last = last_term(logs);
-    let mut states = vec![Earlier { logs: logs.to_vec(), rounds: Vec::new() }];
-    // Each leader after the last entry supplies another server, and none needs to lead twice.
-    for term in (1..=last + logs.len() as u64 / 2).rev() {
-        let has_entries = logs.iter().any(|log| log.contains(&term));
-        let mut earlier = if has_entries { Vec::new() } else { states.clone() };
+    // Each leader after the last entry supplies another server or replaces a log.
+    let spare_terms = (logs.len() / 2 + most_replaced) as u64;
+    let mut states = vec![Earlier { logs: logs.to_vec(), rounds: Vec::new(), replaced: 0 }];
+    for term in (1..=last + spare_terms).rev() {
+        let mut earlier = Vec::from_iter(states.iter().filter(|state| !state.has(term)).cloned());
         for state in &states {
-            let leaders = state.leaders().filter(|server| state.logs[*server].contains(&term) == has_entries);
-            leaders.filter_map(|leader| state.undo(leader, term, last)).for_each(|it| keep(&mut earlier, it));
+            for new in state.predecessors(term, last, state.replaced < most_replaced) {
+                *budget = budget.checked_sub(usize::from(new.replaced > 0))?;
+                keep(&mut earlier, new);
+            }
         }
         states = earlier;
     }
-    Some(states.pop()?.rounds.into_iter().rev().flatten().collect())
+    Some(states.pop()?.rounds.iter().rev().flat_map(|round| round.iter().cloned()).collect())
 }
 
 fn keep(states: &mut Vec<Earlier>, new: Earlier) {
+    let cost = |state: &Earlier| (state.replaced, state.rounds.len());
     match states.iter_mut().find(|known| known.logs == new.logs) {
-        Some(known) if new.rounds.len() <= known.rounds.len() => *known = new,
+        Some(known) if cost(&new) <= cost(known) => *known = new,
         Some(_) => {}
         None => states.push(new),
     }
 }
 
 impl Earlier {
-    /// One server for each log that no other extends. Any other would get fewer votes, and supply fewer servers.
-    fn leaders(&self) -> impl Iterator<Item = usize> {
-        (0..self.logs.len()).filter(|server| {
+    fn has(&self, term: u64) -> bool {
+        self.logs.iter().any(|log| log.contains(&term))
+    }
+
+    /// The states from which some leader's round in this term leads here.
+    fn predecessors(&self, term: u64, last_term: u64, may_replace: bool) -> Vec<Self> {
+        let mut all = Vec::new();
+        for leader in self.leaders(term) {
+            let Some(undone) = self.undo(leader, term, last_term) else { continue };
+            if may_replace {
+                all.extend(undone.with_one_replaced(&self.logs, leader, term.min(last_term + 1)));
+            }
+            all.push(undone);
+        }
+        all
+    }
+
+    /// One server for each log that no other extends, with the term's entries if it has any. Any other would get fewer
+    /// votes, and supply fewer servers.
+    fn leaders(&self, term: u64) -> impl Iterator<Item = usize> {
+        let has_entries = self.has(term);
+        (0..self.logs.len()).filter(move |server| {
             let own = &self.logs[*server];
             let is_extended = self.logs.iter().any(|log| log.len() > own.len() && log.starts_with(own));
-            !is_extended && !self.logs[..*server].contains(own)
+            own.contains(&term) == has_entries && !is_extended && !self.logs[..*server].contains(own)
         })
     }
 
@@ -63,6 +107,46 @@ impl Earlier {
             supplied.iter().for_each(|server| logs[*server].clear());
             round.extend((!supplied.is_empty()).then_some(Move::Send(leader, length, supplied)));
         }
-        can_win(&logs, leader).then(|| Self { logs, rounds: [&self.rounds[..], &[round]].concat() })
+        can_win(&logs, leader).then(|| {
+            let rounds = [&self.rounds[..], &[round.into()]].concat();
+            Self { logs, rounds, replaced: self.replaced }
+        })
+    }
+
+    /// The variants of this state in which one server that the next round supplies has some other log. `later` are the
+    /// logs after that round.
+    fn with_one_replaced(&self, later: &[Log], leader: usize, term: u64) -> Vec<Self> {
+        let is_supplied = |server: &usize| *server != leader && self.logs[*server] != later[*server];
+        let others = self.other_logs(term);
+        let mut variants = Vec::new();
+        for server in (0..later.len()).filter(is_supplied) {
+            // A server that has what it is sent keeps its log.
+            for log in others.iter().filter(|log| !log.starts_with(&later[server])) {
+                let mut logs = self.logs.clone();
+                logs[server].clone_from(log);
+                if can_win(&logs, leader) {
+                    variants.push(Self { logs, rounds: self.rounds.clone(), replaced: self.replaced + 1 });
+                }
+            }
+        }
+        variants
+    }
+
+    /// The logs that are worth supposing before a term. Each ends with the first entry of an earlier term: one that a
+    /// server has, or else a new one that follows a server's log.
+    fn other_logs(&self, end: u64) -> Vec<Log> {
+        let mut others = Vec::new();
+        for term in 1..end {
+            let has_entries = self.has(term);
+            for log in self.logs.iter().filter(|log| !log.is_empty()) {
+                let older = before(log, term);
+                let fits = if has_entries { log.contains(&term) } else { older == log };
+                let other = [older, &[term]].concat();
+                if fits && !others.contains(&other) {
+                    others.push(other);
+                }
+            }
+        }
+        others
     }
 }

@@ -27,6 +27,7 @@ mod loss;
 mod majorities;
 mod shape;
 
+pub use history::{MOST_REPLACED, MOST_STATES};
 pub use loss::{Loss, lose};
 
 /// The terms of a server's entries.
@@ -83,7 +84,7 @@ pub enum Reach {
     By(Vec<Move>),
     /// It cannot.
     Never(Obstacle),
-    /// No history without overwritten entries does, and no check rules out the others.
+    /// The search has found no history within its bounds, and no check rules out the others.
     Undecided,
 }
 
@@ -92,10 +93,12 @@ pub fn reach(logs: &[Log]) -> Reach {
     if let Some(obstacle) = shape::obstacle(logs) {
         return Reach::Never(obstacle);
     }
-    match history::find(logs) {
-        Some(moves) => Reach::By(moves),
-        None => majorities::obstacle(logs).map_or(Reach::Undecided, Reach::Never),
-    }
+    // The last search is the slowest, and few tables need it.
+    history::without_overwriting(logs)
+        .map(Reach::By)
+        .or_else(|| majorities::obstacle(logs).map(Reach::Never))
+        .or_else(|| history::with_overwriting(logs).map(Reach::By))
+        .unwrap_or(Reach::Undecided)
 }
 
 /// A log's last term and its length.

@@ -17,11 +17,7 @@ impl Player<'_> {
             Reach::Never(obstacle) => {
                 return impossible(log_tables::reason(obstacle, logs, &self.plan.names.servers));
             }
-            Reach::Undecided => {
-                return not_played(say!(
-                    "No history in which nothing is overwritten gives these logs. Other histories were neither searched nor ruled out."
-                ).to_owned());
-            }
+            Reach::Undecided => return not_played(log_tables::bounds()),
         }
         self.past.is_in_history = true;
         self.play_answer(lines, |reached| reached == logs)?;
