@@ -154,3 +154,17 @@ fn a_result_says_what_its_line_does_not() {
         ],
     );
 }
+
+#[test]
+fn a_client_that_gives_up_does_not_retry() {
+    for system in ["raft 3; S1 is elected", "multi-paxos 3; S1 is elected", "quorums 3", "cp 3"] {
+        check(
+            &format!("{system}; cut Al | S1, S2, S3; Al writes A at S1"),
+            &[
+                ("Al gives up", Holds, "Al's write of A is given up"),
+                ("Al gives up; Al gives up", Holds, "Al has no open request"),
+                ("Al gives up; heal; wait 3s; expect S2 has nothing", Holds, ""),
+            ],
+        );
+    }
+}

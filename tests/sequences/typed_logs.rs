@@ -109,6 +109,15 @@ fn a_deposed_leader_can_still_endanger_an_entry() {
 }
 
 #[test]
+fn no_write_from_the_history_of_a_table_is_retried() {
+    let table = "raft; A: 1 1 2; B: 1 1 3 3; C: 1 1";
+    let (unfolded, _) = draft(table).unfolded(1).unwrap();
+    for text in [table, &unfolded] {
+        holds(&play(&format!("{text}; B is elected; wait 3s; expect A has 1 1 3 3")));
+    }
+}
+
+#[test]
 fn no_message_from_the_history_of_a_table_can_arrive_later() {
     assert_eq!(play("raft; A: 1; B:; C:; entries from A reaches B").lines[1].verdict, Verdict::NotPlayed);
 }

@@ -75,6 +75,7 @@ impl Audience {
 pub(super) enum Action {
     Consensus(ConsensusFacts, ConsensusAction),
     Request { client: Option<NodeId>, server: NodeId, operation: Operation },
+    GiveUp(NodeId),
     Fault(Nodes, Fault),
     Cut(BTreeSet<Link>),
     Heal,

@@ -5,14 +5,18 @@ use crate::registry::log_tables::Move;
 /// The value of an entry that an answer needs.
 const NEW_VALUE: &str = "N";
 
-/// The lines that lead to a table. Each entry's value is its term, and afterwards nobody leads.
+/// The lines that lead to a table. Each entry's value is its term, and afterwards nobody leads or waits.
 pub(super) fn history(moves: &[Move], servers: &[String]) -> Vec<String> {
     // One client gives up each write for the next, where unnamed ones would fill the stage.
-    let mut client = "user".to_owned();
+    let mut client = "c1".to_owned();
     while servers.iter().any(|server| server.eq_ignore_ascii_case(&client)) {
         client.push('_');
     }
     let mut lines = lines(moves, servers, |server, term| format!("{client} writes {term} at {server}"));
+    // An open write would be retried as soon as time passes, and add an entry that nobody has typed.
+    if moves.iter().any(|step| matches!(step, Move::Append(..))) {
+        lines.push(format!("{client} gives up"));
+    }
     if let Some(Move::Elect(last, _) | Move::Append(last, _) | Move::Send(last, ..)) = moves.last() {
         lines.push(format!("{} restarts", servers[*last]));
     }

@@ -184,6 +184,7 @@ impl Player<'_> {
             Action::Request { client, server, operation } => {
                 self.request(*client, *server, *operation, audience)
             }
+            Action::GiveUp(client) => self.give_up(*client),
             Action::Fault(servers, fault) => {
                 servers.iter().try_for_each(|server| self.strike(*server, *fault))
             }

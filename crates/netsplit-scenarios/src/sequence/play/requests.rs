@@ -32,8 +32,8 @@ impl Player<'_> {
         self.wake(server)?;
         let client = client.unwrap_or_else(|| self.unnamed_client(server));
         self.past.homes[usize::from(client.index())].get_or_insert(server);
-        if let Some((_, timeout)) = self.open_request(client).zip(self.plan.facts.client_timers.first()) {
-            self.perform(Intervention::FireTimer(client, *timeout), Filter::All)?;
+        if self.open_request(client).is_some() {
+            self.give_up(client)?;
         }
         let request = Request { client, server, operation };
         if let Some(wall) = self.obstacle(client, server) {
@@ -52,6 +52,15 @@ impl Player<'_> {
             {
                 self.say(say!("Timeouts expire only during a `wait`.").to_owned());
             }
+        }
+        Ok(())
+    }
+
+    /// `Alice gives up`.
+    pub(super) fn give_up(&mut self, client: NodeId) -> Attempt {
+        match self.open_request(client).and(self.plan.facts.client_timers.first()) {
+            Some(timeout) => self.perform(Intervention::FireTimer(client, *timeout), Filter::All)?,
+            None => self.say(say!("Nothing changes: {name} has no open request.", name = self.name(client))),
         }
         Ok(())
     }

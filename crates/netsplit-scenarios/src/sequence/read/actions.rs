@@ -134,8 +134,16 @@ impl Reader {
     }
 
     fn of_client(&mut self, client: NodeId, words: &mut Words<'_>) -> Read<Action> {
-        let verbs = [("writes", Request::Write), ("reads", Request::Read), ("deletes", Request::Delete)];
-        let operation = self.operation(words.choose(say!("what the client does"), &verbs)?, words)?;
+        let verbs = [
+            ("writes", Some(Request::Write)),
+            ("reads", Some(Request::Read)),
+            ("deletes", Some(Request::Delete)),
+            ("gives up", None),
+        ];
+        let Some(request) = words.choose(say!("what the client does"), &verbs)? else {
+            return Ok(Action::GiveUp(client));
+        };
+        let operation = self.operation(request, words)?;
         words.expect("at")?;
         Ok(Action::Request { client: Some(client), server: self.glossary.server(words)?, operation })
     }

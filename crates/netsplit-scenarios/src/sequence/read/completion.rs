@@ -14,7 +14,7 @@ use crate::registry::textbooks::TEXTBOOKS;
 /// The phrases that are in no table of the reader.
 const PHRASES: &str = "by/to/at/reaching/reaches/nobody/unanswered/answered by/in term/up to entry/of/be lost?/|/>/1s/has/nothing/leads/\
     does not lead/is committed/is not committed/the read returns/the read is answered/the read is not answered/\
-    the write is answered/the write is not answered";
+    the write is answered/the write is not answered/gives up";
 /// Where the reader takes this word, it would take any other as a new key or value.
 const UNUSED_NAME: &str = "unused-name";
 /// A longer line is a caption or a comment.
