@@ -8,6 +8,7 @@ use netsplit_scenarios::sequence::{LineResult, Verdict, link};
 use netsplit_sim::history::{OpRow, Outcome};
 use netsplit_sim::run::Run;
 use netsplit_view::format;
+use netsplit_view::stage::results;
 use serde_json::{Value, json};
 
 use crate::diagnostics::visible;
@@ -35,7 +36,7 @@ pub(crate) fn write_remarks(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let numbers = |is_meant: &dyn Fn(&OpRow) -> bool| {
-        let rows = run.history().iter().filter(|row| is_meant(row));
+        let rows = results::reported(run).filter(|row| is_meant(row));
         let found = rows.filter_map(|row| lines.iter().find(|line| row.invoked.time <= line.period[1]));
         let numbers = Vec::from_iter(found.map(|line| line.number.to_string()));
         let noun = if numbers.len() == 1 { "line" } else { "lines" };

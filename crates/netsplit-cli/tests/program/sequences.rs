@@ -20,6 +20,12 @@ fn each_command_has_its_exit_code_and_the_authors_words() {
         (STALE, "run", 0, "c2 is the client of lines 2 and 4."),
         (ENDS_EARLY, "run", 3, "! The sequence ends at line 5"),
         ("cp 2; cut S1 | S2; Al writes A at S1; Al reads at S2", "run", 0, "! Unanswered: lines 3 and 4"),
+        (
+            "raft; A: 1 1; B:; C:; A is elected; A writes X, reaching nobody",
+            "run",
+            0,
+            "! Unanswered: line 6\n",
+        ),
         (STALE, "check", 1, "Bob's read of stock returned full"),
         (STALE, "picture", 0, ">west<"),
         (STALE, "ask", 2, "its time is artificial"),

@@ -66,12 +66,13 @@ impl Draft {
 
     /// Whether the system, its settings and its typed logs are right. If not, there is no place for a new line.
     pub fn has_settings(&self) -> bool {
-        self.has_settings && self.typed_logs().is_none_or(|_| self.played.lines[0].verdict == Verdict::Holds)
+        self.has_settings
+            && self.plan.typed_logs().is_none_or(|_| self.played.lines[0].verdict == Verdict::Holds)
     }
 
     /// The number of entries in the longest row of its typed logs.
     pub fn longest_typed_log(&self) -> usize {
-        self.typed_logs().and_then(|typed| typed.logs.iter().map(Vec::len).max()).unwrap_or(0)
+        self.plan.typed_logs().and_then(|typed| typed.logs.iter().map(Vec::len).max()).unwrap_or(0)
     }
 
     pub(super) fn answers_about_entries(&self) -> bool {
@@ -79,18 +80,14 @@ impl Draft {
             && !self.plan.lines.iter().any(Line::changes_members_or_disks)
     }
 
-    fn typed_logs(&self) -> Option<&TypedLogs> {
-        if let Action::Logs(typed) = &self.plan.lines.first()?.action { Some(typed) } else { None }
-    }
-
     /// The step at which the author's own lines begin: after the typed logs, if there are any.
     pub fn first_step(&self) -> usize {
-        self.typed_logs().map_or(0, |_| 1)
+        self.plan.typed_logs().map_or(0, |_| 1)
     }
 
     /// The entries that make the typed logs impossible: each one's line, and how many entries follow it there.
     pub fn marks(&self) -> Vec<[usize; 2]> {
-        let Some(TypedLogs { rows, logs, reach: Reach::Never(obstacle), .. }) = self.typed_logs() else {
+        let Some(TypedLogs { rows, logs, reach: Reach::Never(obstacle), .. }) = self.plan.typed_logs() else {
             return Vec::new();
         };
         log_tables::places(obstacle)
@@ -140,7 +137,8 @@ impl Draft {
 
     /// The number of the line that ends a step.
     pub fn line_of(&self, step: usize) -> usize {
-        let last_row = self.typed_logs().filter(|_| step == 1).and_then(|typed| typed.rows.last().copied());
+        let last_row =
+            self.plan.typed_logs().filter(|_| step == 1).and_then(|typed| typed.rows.last().copied());
         last_row.or(self.result(step).map(|line| line.number)).unwrap_or(self.plan.system_end)
     }
 

@@ -29,6 +29,12 @@ pub(super) struct Plan {
     pub(super) lines: Vec<Line>,
 }
 
+impl Plan {
+    pub(super) fn typed_logs(&self) -> Option<&TypedLogs> {
+        if let Action::Logs(typed) = &self.lines.first()?.action { Some(typed) } else { None }
+    }
+}
+
 #[derive(Clone)]
 pub(super) struct Line {
     pub(super) number: usize,

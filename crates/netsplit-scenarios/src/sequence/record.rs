@@ -61,6 +61,7 @@ impl Recording<'_> {
                 .filter(|it| it.verdict != Verdict::NotReached)
                 .flat_map(moments)
                 .collect(),
+            logs_reached: self.results.first().filter(|_| plan.typed_logs().is_some()).map(|it| it.period[1]),
         }));
         let mut scenario = plan.scenario.clone();
         scenario.set_extension(&extension);

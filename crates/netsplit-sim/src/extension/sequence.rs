@@ -34,9 +34,18 @@ pub struct Sequence {
     /// What the page says at the start and at the end of each line.
     #[serde(deserialize_with = "list::<{ 2 * MOST_LINES }, _, _>")]
     pub moments: Vec<StoryMoment>,
+    /// If the text begins with typed logs, when the run has reached them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub logs_reached: Option<SimTime>,
 }
 
 impl Sequence {
+    /// Whether a request that began then has only served to reach the typed logs, which are there by now. The author has
+    /// not asked for it, so its outcome is not reported.
+    pub fn has_led_to_logs(&self, invoked: SimTime, now: SimTime) -> bool {
+        self.logs_reached.is_some_and(|reached| invoked <= reached && reached <= now)
+    }
+
     /// When a timer expires that is set now. If the waits are too short for it, that is after the end of any run.
     #[cold]
     pub(crate) fn expiry(&self, timer: TimerName, now: SimTime, after: SimDuration) -> SimTime {

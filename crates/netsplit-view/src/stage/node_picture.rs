@@ -418,7 +418,7 @@ pub fn client(run: &dyn Run, scene: &Scene, id: NodeId) -> ClientPicture {
             accessible,
         };
     }
-    let last = run.history().iter().rev().find(|row| row.client == id);
+    let last = super::results::reported(run).rfind(|row| row.client == id);
     let (operation, answer) = last.map_or_else(Default::default, |row| operation_line(run, row, run.step()));
     let accessible = match answer {
         Answer::Idle => say!("{id}, client, no requests yet", id),

@@ -50,7 +50,7 @@ pub(super) fn lines(
         let line = |text| ResultLine { text, answer: Answer::Idle, stands_out: false };
         return group.lines().into_iter().map(line).collect();
     }
-    let rows = run.history().iter().rev().filter(|row| row.client == client.id);
+    let rows = reported(run).rev().filter(|row| row.client == client.id);
     let line = |row: &OpRow| {
         let ((sign, result, answer), asked) = (words(run, row), asked(&row.operation));
         let texts = match detail {
@@ -73,6 +73,15 @@ pub(super) fn lines(
         _ => Vec::from_iter(by_hand.or(kept).or_else(|| telling(run, rows))),
     };
     shown.into_iter().flat_map(line).collect()
+}
+
+/// The requests whose results are reported: all but those that have led to a sequence's typed logs.
+#[doc(hidden)]
+pub fn reported(run: &dyn Run) -> impl DoubleEndedIterator<Item = &OpRow> + Clone {
+    let (sequence, now) = (run.extension().sequence.as_deref(), run.now());
+    let has_led_to_logs =
+        move |row: &OpRow| sequence.is_some_and(|it| it.has_led_to_logs(row.invoked.time, now));
+    run.history().iter().filter(move |row| !has_led_to_logs(row))
 }
 
 /// Whether the user has sent this request, among those of paced workloads.

@@ -13,6 +13,7 @@ mod papers;
 mod stage;
 mod stories;
 mod story;
+mod typed_logs;
 mod wall_detours;
 mod wall_forms;
 mod why;

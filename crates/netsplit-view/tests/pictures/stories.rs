@@ -41,7 +41,7 @@ fn opened(document: &str) -> Story {
     of_record(&RunRecord::from_json(document).expect("it is well-formed"))
 }
 
-fn of_record(record: &RunRecord) -> Story {
+pub fn of_record(record: &RunRecord) -> Story {
     let homes: Vec<_> = record.scenario.clients.iter().map(|client| client.home).collect();
     let run = open(record).expect("it opens");
     let layout = Layout::new(run.topology(), &homes);
