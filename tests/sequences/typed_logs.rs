@@ -56,6 +56,20 @@ fn what_is_no_table_or_breaks_an_assumption_is_a_mistake_at_its_line() {
 }
 
 #[test]
+fn a_first_row_that_may_be_a_heading_gets_a_remark_with_any_verdict() {
+    for (rows, has_remark) in [
+        ("Nr: 1 2 3; A: 1 2; B: 1", true),
+        ("Spalte: 1 2 3; A: 1 1 3; B: 1", true),
+        ("S1: 1 2 3; S2: 1 2", false),
+        ("A: 1 2 3; B: 1 2", false),
+        ("east: 1 2; west: 1 2 2", false),
+    ] {
+        let sentences = play(&format!("raft; {rows}")).lines.remove(0).sentences;
+        assert_eq!(sentences.iter().any(|it| it.contains("counts as a server")), has_remark, "{rows}");
+    }
+}
+
+#[test]
 fn a_table_with_a_faulty_row_gets_no_verdict() {
     for row in ["B: 1 - 2", "B, C: 1 1", "A: 1"] {
         let draft = draft(&format!("raft; A: 1 1 2; {row}"));
