@@ -71,7 +71,9 @@ pub(super) fn invitation(props: &StageProps, controller: &StageController, shown
         // A lesson has walls of its own, until it asks for the reader's.
         let is_wanted = model.task() != Task::Read && !model.predicts();
         let has_place = match model.sequence() {
-            Some(sequence) => model.invites_lines() && sequence.choosing().is_none(),
+            Some(sequence) => {
+                model.invites_lines() && sequence.draft().has_settings() && sequence.choosing().is_none()
+            }
             None => invites || (!has_palette && is_wanted) || model.lab().is_some(),
         };
         has_place

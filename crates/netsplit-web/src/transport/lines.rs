@@ -74,7 +74,7 @@ fn ways_on(app: &AppHandle, model: &Model, sequence: &OpenSequence) -> Html {
             if has_switch && model.sequence_lock().is_none() {
                 { does(ButtonStyle::Quiet, switch, SequenceChange::ShowText(!shows_text)) }
             }
-            if sequence.draft().has_system() && !model.shows_lesson_run() && !((has_switch || unfolds) && is_narrow) {
+            if sequence.draft().has_settings() && !model.shows_lesson_run() && !((has_switch || unfolds) && is_narrow) {
                 { does(ButtonStyle::Framed, run, SequenceChange::LetItRun) }
             }
         </>
