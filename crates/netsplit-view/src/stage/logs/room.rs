@@ -16,7 +16,7 @@ const LEAST_ROW: f64 = 18.0;
 /// The least height in which a cluster still shows its terms.
 const LEAST_CLUSTER: f64 = 185.0;
 /// The same for more than five servers. They lose their terms, but strips between them would be hard to assign.
-const LEAST_CROWD: f64 = 160.0;
+const LEAST_CROWD: f64 = 150.0;
 /// The least width of a cluster beside the table.
 const LEAST_WIDTH: f64 = 400.0;
 /// The space at both sides of the table, and the width of a server's sign and name.
