@@ -30,6 +30,7 @@ fn panels_say_what_is_so_and_nothing_else() {
         ("raft 4; S1 stands, reaching S2", "S1, candidate", "leader"),
         ("raft 3; set pre_vote=true; S1 is elected by S2", ">voted for S1: S2<", "candidate"),
         ("ap 2; S1 writes A; cut S1 | S2; \"Cut.\"", "write A → OK\ncut S1 | S2", "(b)"),
+        ("raft; A: 1 1; B: 1; \"Typed.\"", "Typed.", "no answer"),
         ("rift 3", "mistake in line 1", "S2:"),
         ("raft 2; flaw commit-old-terms # why", "raft 2 · flaw commit-old-terms", "why"),
         ("quorums 3; S1 writes A; S2 crashes", "S2, crashed: x=A.", "committed"),

@@ -7,12 +7,13 @@ use netsplit_sim::time::SimTime;
 use netsplit_words::say;
 
 use crate::format;
+use crate::stage::results;
 
 /// The requests that have begun or ended after a time, each with the time of that.
 pub(super) fn since(run: &dyn Run, time: SimTime) -> Vec<(SimTime, String)> {
     let changed = |row: &OpRow| row.returned_by(run.step()).map_or(row.invoked, |(at, _)| at).time;
     let line = |row| (changed(row), format!("{} → {}", request(run, row), answer(run, row)));
-    run.history().iter().filter(|row| changed(row) > time).map(line).collect()
+    results::reported(run).filter(|row| changed(row) > time).map(line).collect()
 }
 
 /// An operation in a few letters. A write has its key unless a word alone says enough.
