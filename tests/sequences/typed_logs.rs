@@ -18,6 +18,10 @@ fn a_table_is_the_same_however_it_was_pasted() {
         "LogIndex: 1 2 3; A: 1 1 2; B:; C: 1",
         "server,1,2,3; A,1,1,2; B,,,; C,1,,",
         "| log index | 1 | 2 | 3 |; |:--|---|---|--:|; | **A** | 1 | 1 | 2 |; | B | | | |; | C | 1 | – | – |",
+        "| Peer | 1 | 2 | 3 |; |--|--|--|--|; | A | 1 | 1 | 2 |; | B | | | |; | C | 1 | | |",
+        "| Server | Log |; |--|--|; | A | 1 1 2 |; | B | |; | C | 1 |",
+        r#""","1","2","3"; "A","1","1","2"; "B","","",""; "C","1","","""#,
+        r#""A";1;1;2; "B";;;; "C";1"#,
         "A = [1, 1, 2]; B = []; C = [1]",
         "(A) [1][1][2]; (B) empty; (C) [1]  # short",
         "  1 2 3; A 1 1 2; B; C 1",
@@ -39,12 +43,21 @@ fn what_is_no_table_or_breaks_an_assumption_is_a_mistake_at_its_line() {
         ("raft; 0 1 2; A: 1 1 1", 2, "indexes from 1"),
         ("raft; A: 1; 1 2", 3, "its server’s name"),
         ("raft; A (leader): 1 2; B: 1", 2, "name alone"),
+        ("raft; Figure 7; A: 1; B: 1", 2, "a title"),
+        ("raft; Question 3; | A | 1 |; | B | 1 |", 2, "a title"),
+        ("raft; | Server | commitIndex | Log |; | A | 1 | 1 2 |", 2, "other column"),
+        ("raft; | Server | Term | 1 | 2 |; | A | 2 | 2 | 2 |", 2, "other column"),
+        ("raft; | Server | currentTerm | 1 | 2 |; | A | 2 | 2 | 2 |", 2, "other column"),
+        ("raft; Name,Entry 1,Entry 2; A,1,2", 2, "other column"),
+        ("raft; | Index | A | B |; | 1 | 1 | 1 |", 2, "other column"),
+        ("raft 3; S1 gives up", 2, "only a client with a name"),
         ("raft; A: (1,1) (2,2)", 2, "brackets"),
         ("raft; A: 1 1 (3)", 2, "brackets"),
         ("raft; A: 1; a: 1", 3, "two servers"),
         (&format!("raft; A:{}", " 1".repeat(21)), 2, "at most"),
         ("raft 5; S1: 1", 1, "leave the servers out"),
         ("raft; S1 is elected", 1, "number of servers"),
+        ("raft; cut S1 | S2; heal", 1, "number of servers"),
         ("multi-paxos 1; S1: 1", 2, "need `raft`"),
         ("raft; flaw commit-old-terms; A: 1", 3, "no flaw"),
         ("raft 3; set preset=etcd-3.6; can entry 1 of S1 be lost?", 3, "leader_noop=false"),
@@ -71,7 +84,7 @@ fn a_first_row_that_may_be_a_heading_gets_a_remark_with_any_verdict() {
 
 #[test]
 fn a_table_with_a_faulty_row_gets_no_verdict() {
-    for row in ["B: 1 - 2", "B, C: 1 1", "A: 1"] {
+    for row in ["B: 1 - 2", "B, C: 1 1", "A: 1", "| B (leader) | 1 |"] {
         let draft = draft(&format!("raft; A: 1 1 2; {row}"));
         assert_eq!((draft.mistake().map(|it| it.line), draft.steps().len()), (Some(3), 0), "{row}");
     }

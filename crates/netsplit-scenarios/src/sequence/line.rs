@@ -100,6 +100,7 @@ pub(super) struct TypedLogs {
     /// The number of each row's line.
     pub(super) rows: Vec<usize>,
     pub(super) logs: Vec<Log>,
+    pub(super) may_begin_with_heading: bool,
     pub(super) reach: Reach,
     /// The lines that lead to it.
     pub(super) lines: Vec<Line>,

@@ -13,8 +13,8 @@ use crate::sequence::{Verdict, moves};
 impl Player<'_> {
     pub(super) fn reach_logs(&mut self, typed: &TypedLogs) -> Attempt {
         let result = self.play_history(typed);
-        let name = &self.plan.names.servers[0];
-        if may_be_heading(name, &typed.logs) {
+        if typed.may_begin_with_heading {
+            let name = &self.plan.names.servers[0];
             self.say(say!("“{name}” counts as a server. If its row is a heading, call it “index”.", name));
         }
         result
@@ -116,11 +116,4 @@ impl Player<'_> {
     pub(super) fn no_such_entry(&self, server: NodeId, index: u64) -> String {
         say!("{name} has no entry {index}.", name = self.name(server), index)
     }
-}
-
-/// Whether the first row has a word for its name, and counts the indexes of all other rows.
-fn may_be_heading(name: &str, logs: &[Log]) -> bool {
-    let longest = logs.iter().map(Vec::len).max().unwrap_or(0);
-    let is_word = name.chars().count() > 1 && !name.contains(char::is_numeric);
-    is_word && longest > 1 && logs[0].iter().copied().eq(1..=longest as u64)
 }

@@ -59,7 +59,11 @@ pub(super) const OPENINGS: [&str; 8] =
 
 impl Reader {
     pub(super) fn action(&mut self, words: &mut Words<'_>) -> Read<Action> {
-        if words.peek().is_some_and(|word| self.glossary.find_server(word).is_some()) {
+        if matches!(words.rest(), [name, "gives", "up"] if self.glossary.find_client(name).is_none()) {
+            Err(words.mistake(say!(
+                "only a client with a name can give up; name it in its request, as in `Alice writes A at S1`"
+            )))
+        } else if words.peek().is_some_and(|word| self.glossary.find_server(word).is_some()) {
             self.of_servers(words)
         } else if let Some(client) = words.take(|word| self.glossary.find_client(word)) {
             self.of_client(client, words)

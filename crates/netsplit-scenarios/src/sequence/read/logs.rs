@@ -35,8 +35,13 @@ impl Reader {
         let number = table.first_line;
         self.check_assumptions(number)?;
         let lines = solved.words().map(|words| self.line(words)).collect::<Read<_>>()?;
-        let typed =
-            TypedLogs { rows: table.lines.clone(), logs: table.logs.clone(), reach: reach.clone(), lines };
+        let typed = TypedLogs {
+            rows: table.lines.clone(),
+            logs: table.logs.clone(),
+            may_begin_with_heading: table.may_begin_with_heading(),
+            reach: reach.clone(),
+            lines,
+        };
         self.lines.push(Line {
             number,
             end: table.last_line,

@@ -2,6 +2,7 @@
 
 mod actions;
 mod audience;
+mod cells;
 mod claims;
 pub(super) mod completion;
 mod logs;

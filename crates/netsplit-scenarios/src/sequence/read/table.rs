@@ -2,7 +2,8 @@
 
 use netsplit_words::say;
 
-use super::names::{is_name, position};
+use super::cells::{Cells, has_plain_brackets, has_separator, is_number};
+use super::names::position;
 use super::words::{Read, Words};
 use crate::document::error::clip;
 use crate::registry::log_tables::Log;
@@ -11,16 +12,6 @@ use crate::registry::log_tables::Log;
 const MOST_SERVERS: usize = 9;
 const MOST_ENTRIES: usize = 20;
 const HIGHEST_TERM: u64 = 30;
-/// What a row of indexes may be called, besides any word that contains “index”.
-const HEADINGS: [&str; 16] = [
-    "indices", "idx", "slot", "slots", "position", "pos", "offset", "log", "logs", "entry", "entries",
-    "server", "servers", "node", "term", "terms",
-];
-/// Between two of these, nothing is an empty cell.
-const CELL_BORDERS: [char; 4] = ['|', ',', ';', '\t'];
-const DECORATIONS: &str = "[](){}=:*`\"/\\";
-/// What people write into an empty cell.
-const BLANKS: &str = "-–—_.·∅+";
 
 #[derive(Clone, Default)]
 pub(super) struct Table {
@@ -34,91 +25,16 @@ pub(super) struct Table {
     pub(super) logs: Vec<Log>,
 }
 
-/// A line as a label and cells. An empty cell is an empty string.
-struct Cells<'a> {
-    label: Vec<&'a str>,
-    cells: Vec<&'a str>,
-    has_colon: bool,
-}
-
-fn is_number(cell: &str) -> bool {
-    cell.starts_with(|first: char| first.is_ascii_digit())
-}
-
-fn cells(text: &str) -> Vec<&str> {
-    let mut all = Vec::new();
-    for cell in text.split(CELL_BORDERS).flat_map(|cell| cell.split("][")) {
-        let words =
-            cell.split(|it: char| it.is_whitespace() || DECORATIONS.contains(it)).filter(|it| !it.is_empty());
-        let is_blank =
-            |word: &str| word.chars().all(|it| BLANKS.contains(it)) || word.eq_ignore_ascii_case("empty");
-        let words = Vec::from_iter(words.map(|word| if is_blank(word) { "" } else { word }));
-        all.extend(if words.is_empty() { vec![""] } else { words });
-    }
-    all
-}
-
-impl<'a> Cells<'a> {
-    fn of(text: &'a str) -> Self {
-        let (mut label, mut rest) = match text.split_once(':') {
-            Some((label, rest)) => {
-                let rest = rest.trim_start_matches([' ', '*']);
-                (cells(label), cells(rest.strip_prefix(CELL_BORDERS).unwrap_or(rest)))
-            }
-            None => {
-                let mut all = cells(text);
-                let first_number = all.iter().position(|cell| is_number(cell)).unwrap_or(all.len());
-                let end = all[..first_number]
-                    .iter()
-                    .rposition(|cell| !cell.is_empty())
-                    .map_or(first_number, |it| it + 1);
-                // In “Server 1 | 1 | 2”, the first cell is the name.
-                let first =
-                    text.trim_start_matches('|').split_once(['|', '\t']).map(|(first, _)| cells(first));
-                let is_numbered =
-                    matches!(first.as_deref(), Some([word, number]) if is_heading(word) && is_number(number));
-                let rest = all.split_off((end + usize::from(is_numbered)).min(all.len()));
-                (all, rest)
-            }
-        };
-        label.retain(|word| !word.is_empty());
-        while rest.pop_if(|cell| cell.is_empty()).is_some() {}
-        Self { label, cells: rest, has_colon: text.contains(':') }
-    }
-
-    /// Whether it is a heading or a border.
-    fn is_frame(&self) -> bool {
-        self.label.iter().all(|word| is_heading(word))
-    }
-
-    /// `S1`, or `Server1` for `Server 1`.
-    fn name(&self) -> Option<String> {
-        match self.label[..] {
-            [name] if is_name(name) => Some(name.to_owned()),
-            [word, name] if is_heading(word) && is_number(name) => Some([word, name].concat()),
-            [word, name] if is_heading(word) && is_name(name) => Some(name.to_owned()),
-            _ => None,
-        }
-    }
-}
-
-fn is_heading(word: &str) -> bool {
-    let word = word.to_ascii_lowercase();
-    word.contains("index") || HEADINGS.contains(&word.as_str())
-}
-
-/// Whether brackets enclose all of so many terms, each one, or none. Others mean something, such as (index, term).
-fn has_plain_brackets(text: &str, terms: usize) -> bool {
-    let groups = text.split(['(', '[', '{']).skip(1).filter_map(|rest| rest.split([')', ']', '}']).next());
-    let sizes = groups.map(|group| cells(group).into_iter().filter(|cell| is_number(cell)).count());
-    let sizes = Vec::from_iter(sizes.filter(|size| *size > 0));
-    sizes.is_empty() || sizes == [terms] || sizes.len() == terms
+fn is_plain_word(name: &str) -> bool {
+    name.chars().count() > 1 && !name.contains(char::is_numeric)
 }
 
 /// Removes the table with which these lines begin, if they do. One `is_due` if nothing else names the servers.
 pub(super) fn take(lines: &mut Vec<Words<'_>>, is_due: bool) -> Read<Option<Table>> {
     let mut table = Table::default();
     let length = length(lines, is_due);
+    check_title(&lines[..length])?;
+    let has_markdown_heading = has_markdown_heading(&lines[..length]);
     for words in lines.drain(..length) {
         if table.first_line == 0 {
             table.first_line = words.number;
@@ -126,6 +42,13 @@ pub(super) fn take(lines: &mut Vec<Words<'_>>, is_due: bool) -> Read<Option<Tabl
         table.last_line = words.number;
         let row = Cells::of(words.text);
         match row.name() {
+            _ if row.has_other_columns() => {
+                return Err(words.mistake(say!(
+                    "each row has a server’s name and then only its terms; remove any other column, and let a heading \
+                     count 1, 2, 3"
+                )));
+            }
+            _ if has_markdown_heading && words.number == table.first_line => {}
             _ if row.is_frame() && row.cells.is_empty() => {}
             _ if row.is_frame() && table.logs.is_empty() => check_indexes(&row.cells, &words)?,
             Some(name) if !row.is_frame() => table.add(name, &row.cells, &words)?,
@@ -142,19 +65,20 @@ pub(super) fn take(lines: &mut Vec<Words<'_>>, is_due: bool) -> Read<Option<Tabl
 /// How many lines belong to the table. A single word is an empty log only above another row, since it may also be the
 /// start of a line that is being typed.
 fn length(lines: &[Words<'_>], is_due: bool) -> usize {
+    // An ordinary line may have columns too, but no terms below it.
+    let has_terms = |words: &Words<'_>| Cells::of(words.text).cells.iter().any(|cell| is_number(cell));
+    let begins_table = is_due && lines.iter().take(3).any(has_terms);
     let mut length = 0;
     for (count, words) in (1..).zip(lines).take_while(|(_, words)| words.caption() == Ok(None)) {
         let row = Cells::of(words.text);
+        let has_terms_after_colon = row.has_colon && row.cells.first().is_some_and(|it| is_number(it));
+        let looks_like_row = has_terms_after_colon || words.text.starts_with('|');
         let is_row = match row.name() {
+            _ if begins_table && count == 1 && row.has_other_columns() => true,
             _ if row.is_frame() => length > 0,
             Some(name) => row.has_colon || name != words.text || words.ends_in_tab,
             // A row with a faulty name must not end the table, or the rows above it would get a verdict.
-            None if (is_due || length > 0)
-                && row.has_colon
-                && row.cells.first().is_some_and(|it| is_number(it)) =>
-            {
-                true
-            }
+            None if (is_due || length > 0) && looks_like_row => true,
             None => break,
         };
         length = if is_row { count } else { length };
@@ -162,8 +86,37 @@ fn length(lines: &[Words<'_>], is_due: bool) -> usize {
     length
 }
 
+/// A title such as “Figure 7” reads as a row. It is the only one without a separator.
+fn check_title(lines: &[Words<'_>]) -> Read<()> {
+    let is_separated = |words: &Words<'_>| has_separator(words.text);
+    let [first, rest @ ..] = lines else { return Ok(()) };
+    let mut rows = rest.iter().filter(|words| !Cells::of(words.text).is_frame()).peekable();
+    let is_plain_row = !is_separated(first) && !first.ends_in_tab && !Cells::of(first.text).is_frame();
+    if is_plain_row && rows.peek().is_some() && rows.all(is_separated) {
+        return Err(first.mistake(say!(
+            "this row is written unlike the others; put a title in quotes, or a colon after a server’s name"
+        )));
+    }
+    Ok(())
+}
+
+/// Whether the first line counts indexes above Markdown's rule, under a title that does not look like `A` or `S1`.
+fn has_markdown_heading(lines: &[Words<'_>]) -> bool {
+    let [first, second, ..] = lines else { return false };
+    let row = Cells::of(first.text);
+    let is_rule = second.text.contains('|') && second.text.chars().all(|it| "|-: ".contains(it));
+    is_rule
+        && !row.cells.is_empty()
+        && counts_indexes(&row.cells)
+        && row.name().is_some_and(|name| is_plain_word(&name))
+}
+
+fn counts_indexes(cells: &[&str]) -> bool {
+    (1_usize..).zip(cells).all(|(index, cell)| cell.parse() == Ok(index))
+}
+
 fn check_indexes(cells: &[&str], words: &Words<'_>) -> Read<()> {
-    if (1_usize..).zip(cells).all(|(index, cell)| cell.parse() == Ok(index)) {
+    if counts_indexes(cells) {
         return Ok(());
     }
     Err(words.mistake(say!(
@@ -206,6 +159,12 @@ impl Table {
         self.names.push(name);
         self.lines.push(words.number);
         Ok(())
+    }
+
+    /// Whether the first row has a word for its name, and counts the indexes of all other rows.
+    pub(super) fn may_begin_with_heading(&self) -> bool {
+        let longest = self.logs.iter().map(Vec::len).max().unwrap_or(0);
+        longest > 1 && is_plain_word(&self.names[0]) && self.logs[0].iter().copied().eq(1..=longest as u64)
     }
 
     /// The rows on one line, however they were typed.

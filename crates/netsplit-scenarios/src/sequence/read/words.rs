@@ -19,6 +19,8 @@ pub(super) struct Words<'a> {
     pub(super) text: &'a str,
     /// A spreadsheet ends a row of empty cells so.
     pub(super) ends_in_tab: bool,
+    /// Whether it begins with a quoted cell of a CSV file, and so is no caption.
+    is_csv: bool,
     words: Vec<&'a str>,
     position: usize,
 }
@@ -33,6 +35,11 @@ fn without_bullet(line: &str) -> &str {
     let rest = line.trim_start_matches('(').trim_start_matches(|letter: char| letter.is_ascii_digit());
     let numbered = rest.strip_prefix(['.', ')']).filter(|_| rest.len() < line.len());
     numbered.or_else(|| line.strip_prefix(['-', '*', '+', '•', '–'])).unwrap_or(line).trim_start()
+}
+
+fn begins_with_quoted_cell(line: &str) -> bool {
+    let after = line.strip_prefix('"').and_then(|rest| rest.split_once('"')?.1.strip_prefix([',', ';']));
+    after.is_some_and(|next| next.starts_with(|first: char| "\",;".contains(first) || first.is_ascii_digit()))
 }
 
 /// Commas and “and” only separate, and a symbol is a word of its own.
@@ -57,12 +64,13 @@ impl<'a> Words<'a> {
         let quoted = line.rfind(QUOTES).filter(|_| line.starts_with(QUOTES)).unwrap_or(0);
         let end = line[quoted..].find('#').map_or(line.len(), |comment| quoted + comment);
         let text = line[..end].trim_end().trim_end_matches(['.', ';']);
-        Self { number, text, ends_in_tab, words: split(text.trim_end_matches('?')), position: 0 }
+        let words = split(text.trim_end_matches('?'));
+        Self { number, text, ends_in_tab, is_csv: begins_with_quoted_cell(line), words, position: 0 }
     }
 
     /// The text between the quotes, if the line begins with one.
     pub(super) fn caption(&self) -> Read<Option<&'a str>> {
-        let Some(rest) = self.text.strip_prefix(QUOTES) else { return Ok(None) };
+        let Some(rest) = self.text.strip_prefix(QUOTES).filter(|_| !self.is_csv) else { return Ok(None) };
         let caption = rest.strip_suffix(QUOTES).map(str::trim).filter(|caption| !caption.is_empty());
         caption
             .map(Some)
