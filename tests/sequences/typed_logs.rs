@@ -48,9 +48,12 @@ fn what_is_no_table_or_breaks_an_assumption_is_a_mistake_at_its_line() {
         ("raft; | Server | commitIndex | Log |; | A | 1 | 1 2 |", 2, "other column"),
         ("raft; | Server | Term | 1 | 2 |; | A | 2 | 2 | 2 |", 2, "other column"),
         ("raft; | Server | currentTerm | 1 | 2 |; | A | 2 | 2 | 2 |", 2, "other column"),
+        ("raft; | Server | 1 | 2 | commitIndex |; | A | 1 | 1 | 2 |", 2, "other column"),
+        ("raft; | A | 1 1 | 2 |", 2, "other column"),
+        ("raft; Question 3: Raft logs; A: 1", 2, "any other text"),
         ("raft; Name,Entry 1,Entry 2; A,1,2", 2, "other column"),
         ("raft; | Index | A | B |; | 1 | 1 | 1 |", 2, "other column"),
-        ("raft 3; S1 gives up", 2, "only a client with a name"),
+        ("raft 3; S1 gives up", 2, "only a client"),
         ("raft; A: (1,1) (2,2)", 2, "brackets"),
         ("raft; A: 1 1 (3)", 2, "brackets"),
         ("raft; A: 1; a: 1", 3, "two servers"),
@@ -58,6 +61,7 @@ fn what_is_no_table_or_breaks_an_assumption_is_a_mistake_at_its_line() {
         ("raft 5; S1: 1", 1, "leave the servers out"),
         ("raft; S1 is elected", 1, "number of servers"),
         ("raft; cut S1 | S2; heal", 1, "number of servers"),
+        ("raft; S1 is elected in term 2", 1, "number of servers"),
         ("multi-paxos 1; S1: 1", 2, "need `raft`"),
         ("raft; flaw commit-old-terms; A: 1", 3, "no flaw"),
         ("raft 3; set preset=etcd-3.6; can entry 1 of S1 be lost?", 3, "leader_noop=false"),
@@ -69,16 +73,21 @@ fn what_is_no_table_or_breaks_an_assumption_is_a_mistake_at_its_line() {
 }
 
 #[test]
-fn a_first_row_that_may_be_a_heading_gets_a_remark_with_any_verdict() {
-    for (rows, has_remark) in [
-        ("Nr: 1 2 3; A: 1 2; B: 1", true),
-        ("Spalte: 1 2 3; A: 1 1 3; B: 1", true),
-        ("S1: 1 2 3; S2: 1 2", false),
-        ("A: 1 2 3; B: 1 2", false),
-        ("east: 1 2; west: 1 2 2", false),
+fn a_row_that_may_be_no_server_gets_a_remark_with_any_verdict() {
+    for (rows, doubtful) in [
+        ("Spalte: 1 2 3; east: 1 1 3; west: 1", Some("Spalte")),
+        ("Question 3; S1 1 1; S2 1", Some("Question")),
+        ("Q3:; S1: 1 1; S2: 1", Some("Q3")),
+        ("a: 1 1 2; b: 1 1; committed: 2", Some("committed")),
+        ("| Leader | 1 | 2 |; |--|--|--|; | F1 | 1 | |; | F2 | 1 | |", Some("Leader")),
+        ("S1: 1 2 3; S2: 1 2; S3:", None),
+        ("L: 1 2 3; S2: 1 2; S3:", None),
+        ("Server 1: 1, 1, 1; Server 2: 1; Server 3:", None),
+        ("east: 1 2; west: 1 2 2; north:", None),
     ] {
         let sentences = play(&format!("raft; {rows}")).lines.remove(0).sentences;
-        assert_eq!(sentences.iter().any(|it| it.contains("counts as a server")), has_remark, "{rows}");
+        let named = sentences.iter().find_map(|it| it.strip_prefix('“')?.split_once("” counts as a server"));
+        assert_eq!(named.map(|(name, _)| name), doubtful, "{rows}");
     }
 }
 

@@ -100,7 +100,8 @@ pub(super) struct TypedLogs {
     /// The number of each row's line.
     pub(super) rows: Vec<usize>,
     pub(super) logs: Vec<Log>,
-    pub(super) may_begin_with_heading: bool,
+    /// A row that its author may not have meant as a server.
+    pub(super) doubtful_row: Option<usize>,
     pub(super) reach: Reach,
     /// The lines that lead to it.
     pub(super) lines: Vec<Line>,

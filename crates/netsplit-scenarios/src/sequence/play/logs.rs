@@ -13,9 +13,8 @@ use crate::sequence::{Verdict, moves};
 impl Player<'_> {
     pub(super) fn reach_logs(&mut self, typed: &TypedLogs) -> Attempt {
         let result = self.play_history(typed);
-        if typed.may_begin_with_heading {
-            let name = &self.plan.names.servers[0];
-            self.say(say!("“{name}” counts as a server. If its row is a heading, call it “index”.", name));
+        if let Some(name) = typed.doubtful_row.map(|row| &self.plan.names.servers[row]) {
+            self.say(say!("“{name}” counts as a server. If it is none, put “#” before its row.", name));
         }
         result
     }

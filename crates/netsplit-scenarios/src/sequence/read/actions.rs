@@ -61,7 +61,7 @@ impl Reader {
     pub(super) fn action(&mut self, words: &mut Words<'_>) -> Read<Action> {
         if matches!(words.rest(), [name, "gives", "up"] if self.glossary.find_client(name).is_none()) {
             Err(words.mistake(say!(
-                "only a client with a name can give up; name it in its request, as in `Alice writes A at S1`"
+                "only a client with a request in its name can give up; write one first, as in `Alice writes A at S1`"
             )))
         } else if words.peek().is_some_and(|word| self.glossary.find_server(word).is_some()) {
             self.of_servers(words)

@@ -3,9 +3,9 @@
 use super::names::is_name;
 
 /// What a row of indexes may be called, besides any word that contains “index”.
-const HEADINGS: [&str; 16] = [
+const HEADINGS: [&str; 21] = [
     "indices", "idx", "slot", "slots", "position", "pos", "offset", "log", "logs", "entry", "entries",
-    "server", "servers", "node", "term", "terms",
+    "server", "servers", "node", "name", "peer", "replica", "host", "nr", "term", "terms",
 ];
 /// Between two of these, nothing is an empty cell.
 const CELL_BORDERS: [char; 4] = ['|', ',', ';', '\t'];
@@ -108,4 +108,11 @@ pub(super) fn has_plain_brackets(text: &str, terms: usize) -> bool {
 /// Whether anything but spaces and brackets stands between a line's cells.
 pub(super) fn has_separator(text: &str) -> bool {
     text.contains(CELL_BORDERS) || text.contains([':', '='])
+}
+
+/// Whether one column holds all of so many terms, or each has its own. Any other numbers mean something else.
+pub(super) fn has_plain_columns(text: &str, terms: usize) -> bool {
+    let columns = text.split_once(':').map_or(text, |(_, rest)| rest).split(CELL_BORDERS);
+    let sizes = columns.map(|column| cells(column).into_iter().filter(|cell| is_number(cell)).count());
+    sizes.max().is_none_or(|most| most <= 1 || most == terms)
 }

@@ -38,7 +38,7 @@ impl Reader {
         let typed = TypedLogs {
             rows: table.lines.clone(),
             logs: table.logs.clone(),
-            may_begin_with_heading: table.may_begin_with_heading(),
+            doubtful_row: table.doubtful_row(),
             reach: reach.clone(),
             lines,
         };

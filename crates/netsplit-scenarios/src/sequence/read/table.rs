@@ -2,11 +2,12 @@
 
 use netsplit_words::say;
 
-use super::cells::{Cells, has_plain_brackets, has_separator, is_number};
+use super::cells::{Cells, has_plain_brackets, has_plain_columns, has_separator, is_number};
 use super::names::position;
 use super::words::{Read, Words};
 use crate::document::error::clip;
 use crate::registry::log_tables::Log;
+use crate::sequence::Mistake;
 
 /// The stage has a table for so many servers.
 const MOST_SERVERS: usize = 9;
@@ -25,16 +26,11 @@ pub(super) struct Table {
     pub(super) logs: Vec<Log>,
 }
 
-fn is_plain_word(name: &str) -> bool {
-    name.chars().count() > 1 && !name.contains(char::is_numeric)
-}
-
 /// Removes the table with which these lines begin, if they do. One `is_due` if nothing else names the servers.
 pub(super) fn take(lines: &mut Vec<Words<'_>>, is_due: bool) -> Read<Option<Table>> {
     let mut table = Table::default();
     let length = length(lines, is_due);
     check_title(&lines[..length])?;
-    let has_markdown_heading = has_markdown_heading(&lines[..length]);
     for words in lines.drain(..length) {
         if table.first_line == 0 {
             table.first_line = words.number;
@@ -42,20 +38,14 @@ pub(super) fn take(lines: &mut Vec<Words<'_>>, is_due: bool) -> Read<Option<Tabl
         table.last_line = words.number;
         let row = Cells::of(words.text);
         match row.name() {
-            _ if row.has_other_columns() => {
-                return Err(words.mistake(say!(
-                    "each row has a server’s name and then only its terms; remove any other column, and let a heading \
-                     count 1, 2, 3"
-                )));
-            }
-            _ if has_markdown_heading && words.number == table.first_line => {}
+            _ if row.has_other_columns() => return Err(other_column(&words)),
             _ if row.is_frame() && row.cells.is_empty() => {}
             _ if row.is_frame() && table.logs.is_empty() => check_indexes(&row.cells, &words)?,
             Some(name) if !row.is_frame() => table.add(name, &row.cells, &words)?,
             _ => {
-                return Err(
-                    words.mistake(say!("a row begins with its server’s name alone, as in `S1: 1 1 2`"))
-                );
+                return Err(words.mistake(say!(
+                    "a row begins with its server’s name alone, as in `S1: 1 1 2`; put `#` before any other text"
+                )));
             }
         }
     }
@@ -65,20 +55,20 @@ pub(super) fn take(lines: &mut Vec<Words<'_>>, is_due: bool) -> Read<Option<Tabl
 /// How many lines belong to the table. A single word is an empty log only above another row, since it may also be the
 /// start of a line that is being typed.
 fn length(lines: &[Words<'_>], is_due: bool) -> usize {
-    // An ordinary line may have columns too, but no terms below it.
-    let has_terms = |words: &Words<'_>| Cells::of(words.text).cells.iter().any(|cell| is_number(cell));
-    let begins_table = is_due && lines.iter().take(3).any(has_terms);
+    // Whatever stands closely above the first row is meant as its title or heading.
+    let is_clear_row = |row: Cells<'_>| row.name().is_some() && row.cells.iter().any(|cell| is_number(cell));
+    let begins_table = is_due && lines.iter().take(4).any(|words| is_clear_row(Cells::of(words.text)));
     let mut length = 0;
     for (count, words) in (1..).zip(lines).take_while(|(_, words)| words.caption() == Ok(None)) {
         let row = Cells::of(words.text);
         let has_terms_after_colon = row.has_colon && row.cells.first().is_some_and(|it| is_number(it));
         let looks_like_row = has_terms_after_colon || words.text.starts_with('|');
         let is_row = match row.name() {
-            _ if begins_table && count == 1 && row.has_other_columns() => true,
             _ if row.is_frame() => length > 0,
             Some(name) => row.has_colon || name != words.text || words.ends_in_tab,
             // A row with a faulty name must not end the table, or the rows above it would get a verdict.
             None if (is_due || length > 0) && looks_like_row => true,
+            None if begins_table && length == 0 => true,
             None => break,
         };
         length = if is_row { count } else { length };
@@ -100,28 +90,27 @@ fn check_title(lines: &[Words<'_>]) -> Read<()> {
     Ok(())
 }
 
-/// Whether the first line counts indexes above Markdown's rule, under a title that does not look like `A` or `S1`.
-fn has_markdown_heading(lines: &[Words<'_>]) -> bool {
-    let [first, second, ..] = lines else { return false };
-    let row = Cells::of(first.text);
-    let is_rule = second.text.contains('|') && second.text.chars().all(|it| "|-: ".contains(it));
-    is_rule
-        && !row.cells.is_empty()
-        && counts_indexes(&row.cells)
-        && row.name().is_some_and(|name| is_plain_word(&name))
-}
-
-fn counts_indexes(cells: &[&str]) -> bool {
-    (1_usize..).zip(cells).all(|(index, cell)| cell.parse() == Ok(index))
+fn other_column(words: &Words<'_>) -> Mistake {
+    words.mistake(say!(
+        "each row has a server’s name and then only its terms; remove any other column, and let a heading count 1, 2, 3"
+    ))
 }
 
 fn check_indexes(cells: &[&str], words: &Words<'_>) -> Read<()> {
-    if counts_indexes(cells) {
+    if cells.iter().any(|cell| cell.starts_with(char::is_alphabetic)) {
+        return Err(other_column(words));
+    }
+    if (1_usize..).zip(cells).all(|(index, cell)| cell.parse() == Ok(index)) {
         return Ok(());
     }
     Err(words.mistake(say!(
-        "a heading counts the indexes from 1; delete this row, or begin it with a server’s name"
+        "a heading counts the indexes from 1, where each log begins; correct this row, or begin it with a server’s name"
     )))
+}
+
+/// What the names of a series have in common: `S` for `S1`, and nothing for a single letter.
+fn stem(name: &str) -> &str {
+    if name.chars().count() == 1 { "" } else { name.trim_end_matches(char::is_numeric) }
 }
 
 impl Table {
@@ -155,16 +144,26 @@ impl Table {
                 words.mistake(say!("these brackets group some of the numbers; write only each entry’s term"))
             );
         }
+        if !has_plain_columns(words.text, cells.len()) {
+            return Err(other_column(words));
+        }
         self.logs.push(log);
         self.names.push(name);
         self.lines.push(words.number);
         Ok(())
     }
 
-    /// Whether the first row has a word for its name, and counts the indexes of all other rows.
-    pub(super) fn may_begin_with_heading(&self) -> bool {
-        let longest = self.logs.iter().map(Vec::len).max().unwrap_or(0);
-        longest > 1 && is_plain_word(&self.names[0]) && self.logs[0].iter().copied().eq(1..=longest as u64)
+    /// A row that may be a heading, a title or a note. No rule can tell those from a server, so the result says how it
+    /// was read. It is the only one outside a series of names, or it comes first, has a word for its name, and counts the
+    /// indexes.
+    pub(super) fn doubtful_row(&self) -> Option<usize> {
+        let stems = Vec::from_iter(self.names.iter().map(|name| stem(name)));
+        let count = |stem: &str| stems.iter().filter(|own| **own == stem).count();
+        let has_series = stems.len() > 2 && stems.iter().any(|stem| count(stem) == stems.len() - 1);
+        let outsider = stems.iter().position(|stem| has_series && !stem.is_empty() && count(stem) == 1);
+        let longest = self.logs.iter().map(Vec::len).max()? as u64;
+        let counts_indexes = longest > 1 && self.logs[0].iter().copied().eq(1..=longest);
+        outsider.or((counts_indexes && stems[0] == self.names[0]).then_some(0))
     }
 
     /// The rows on one line, however they were typed.
