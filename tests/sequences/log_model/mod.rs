@@ -131,6 +131,9 @@ fn tables_that_need_an_overwritten_entry_are_reached() {
         let table = tables::stretched(&mut Dice::new(seed, 0), rows.map(Log::parse).collect());
         assert_eq!(history(&table).err(), None, "{}", typed(&table));
     }
+    // Each term without entries multiplies the cases, which must not use up the search's budget.
+    let with_gaps = ["1 1 4 4", "1 1", "1 1 1 1", "1 1 1 1", "9 9 11 11", "9 9 9 9", "2 2"].map(Log::parse);
+    assert_eq!(history(&with_gaps).err(), None);
 }
 
 #[test]

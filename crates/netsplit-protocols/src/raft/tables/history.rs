@@ -10,7 +10,7 @@
 
 use std::rc::Rc;
 
-use super::{Log, Move, before, can_win, last_term};
+use super::{Log, Move, before, can_win, last_term, rank};
 
 /// The search lets leaders replace so many logs that are not empty.
 pub const MOST_REPLACED: usize = 3;
@@ -46,7 +46,7 @@ fn find(logs: &[Log], most_replaced: usize, budget: &mut usize) -> Option<Vec<Mo
     for term in (1..=last + spare_terms).rev() {
         let mut earlier = Vec::from_iter(states.iter().filter(|state| !state.has(term)).cloned());
         for state in &states {
-            for new in state.predecessors(term, last, state.replaced < most_replaced) {
+            for new in state.predecessors(term, last, most_replaced - state.replaced) {
                 *budget = budget.checked_sub(usize::from(new.replaced > 0))?;
                 keep(&mut earlier, new);
             }
@@ -70,13 +70,19 @@ impl Earlier {
         self.logs.iter().any(|log| log.contains(&term))
     }
 
-    /// The states from which some leader's round in this term leads here.
-    fn predecessors(&self, term: u64, last_term: u64, may_replace: bool) -> Vec<Self> {
+    /// The states from which some leader's round in this term leads here, if `spare` more logs may be replaced.
+    fn predecessors(&self, term: u64, last_term: u64, spare: usize) -> Vec<Self> {
         let mut all = Vec::new();
         for leader in self.leaders(term) {
             let Some(undone) = self.undo(leader, term, last_term) else { continue };
-            if may_replace {
-                all.extend(undone.with_one_replaced(&self.logs, leader, term.min(last_term + 1)));
+            if spare > 0 {
+                let end = term.min(last_term + 1);
+                let mut others = undone.carriers(end);
+                // Such a log only serves to overwrite a carrier's first, which takes another replacement.
+                if spare > 1 {
+                    others.extend(undone.first_entries());
+                }
+                all.extend(undone.with_one_replaced(&self.logs, leader, &others));
             }
             all.push(undone);
         }
@@ -113,13 +119,13 @@ impl Earlier {
         })
     }
 
-    /// The variants of this state in which one server that the next round supplies has some other log. `later` are the
+    /// The variants of this state in which one server that the next round supplies has one of the other logs. `later` are the
     /// logs after that round.
-    fn with_one_replaced(&self, later: &[Log], leader: usize, term: u64) -> Vec<Self> {
+    fn with_one_replaced(&self, later: &[Log], leader: usize, others: &[Log]) -> Vec<Self> {
         let is_supplied = |server: &usize| *server != leader && self.logs[*server] != later[*server];
-        let others = self.other_logs(term);
         let mut variants = Vec::new();
-        for server in (0..later.len()).filter(is_supplied) {
+        let is_first = |server: &usize| (0..*server).all(|it| it == leader || later[it] != later[*server]);
+        for server in (0..later.len()).filter(is_supplied).filter(is_first) {
             // A server that has what it is sent keeps its log.
             for log in others.iter().filter(|log| !log.starts_with(&later[server])) {
                 let mut logs = self.logs.clone();
@@ -132,21 +138,33 @@ impl Earlier {
         variants
     }
 
-    /// The logs that are worth supposing before a term. Each ends with the first entry of an earlier term: one that a
-    /// server has, or else a new one that follows a server's log.
-    fn other_logs(&self, end: u64) -> Vec<Log> {
-        let mut others = Vec::new();
-        for term in 1..end {
-            let has_entries = self.has(term);
-            for log in self.logs.iter().filter(|log| !log.is_empty()) {
-                let older = before(log, term);
-                let fits = if has_entries { log.contains(&term) } else { older == log };
-                let other = [older, &[term]].concat();
-                if fits && !others.contains(&other) {
-                    others.push(other);
-                }
+    /// Each server's log with one new entry, of a term before `end` that has none. That wins a further vote only if
+    /// some other log has got ahead before that term.
+    fn carriers(&self, end: u64) -> Vec<Log> {
+        let mut all = Vec::new();
+        for term in (1..end).filter(|term| !self.has(*term)) {
+            let best = self.logs.iter().map(|log| rank(before(log, term))).max();
+            for log in self.logs.iter().filter(|log| !log.is_empty() && Some(rank(log)) < best) {
+                add(&mut all, [&log[..], &[term]].concat());
             }
         }
-        others
+        all
+    }
+
+    /// Each server's log up to the first entry of each of its terms.
+    fn first_entries(&self) -> Vec<Log> {
+        let mut all = Vec::new();
+        for log in &self.logs {
+            for entries in log.chunk_by(u64::eq) {
+                add(&mut all, log[..=before(log, entries[0]).len()].to_vec());
+            }
+        }
+        all
+    }
+}
+
+fn add(logs: &mut Vec<Log>, new: Log) {
+    if !logs.contains(&new) {
+        logs.push(new);
     }
 }
