@@ -1,7 +1,7 @@
 //! Helpers for invoking the program.
 
 use std::fs;
-use std::io::Write;
+use std::io::{ErrorKind, Write};
 use std::path::PathBuf;
 use std::process::{Command, Output, Stdio};
 
@@ -30,7 +30,10 @@ pub fn netsplit_reading(words: &[&str], input: &str) -> Called {
     let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
     command.args(words).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn().expect("the program was built");
-    child.stdin.take().expect("it was asked for").write_all(input.as_bytes()).expect("it reads");
+    if let Err(error) = child.stdin.take().expect("it was asked for").write_all(input.as_bytes()) {
+        // A program that refuses its arguments may end before its input is written.
+        assert_eq!(error.kind(), ErrorKind::BrokenPipe, "{error}");
+    }
     called(child.wait_with_output().expect("it ends"))
 }
 
