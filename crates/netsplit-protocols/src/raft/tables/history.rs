@@ -119,8 +119,8 @@ impl Earlier {
         })
     }
 
-    /// The variants of this state in which one server that the next round supplies has one of the other logs. `later` are the
-    /// logs after that round.
+    /// The variants of this state in which one server that the next round supplies has one of the other logs. `later`
+    /// are the logs after that round.
     fn with_one_replaced(&self, later: &[Log], leader: usize, others: &[Log]) -> Vec<Self> {
         let is_supplied = |server: &usize| *server != leader && self.logs[*server] != later[*server];
         let mut variants = Vec::new();

@@ -14,7 +14,7 @@
 //! and it changes its log or votes only in the term of the message. So the events of any history can be sorted by
 //! term without changing what any server sees, and a history becomes a series of *rounds*, at most one for each term:
 //!
-//! 1. A server is elected by a majority whose logs do not [`rank`] above its own (§5.4.1). Its winning votes were
+//! 1. A server is elected by a majority whose logs do not `rank` above its own (§5.4.1). Its winning votes were
 //!    given before it sent any entry, and so with the logs that the round before has left.
 //! 2. It appends any number of entries.
 //! 3. Each other server gets some prefix of its log. One that has this prefix keeps its log; any other ends with
