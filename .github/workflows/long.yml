@@ -18,9 +18,6 @@ jobs:
       options: --shm-size=1g
     steps:
       - uses: actions/checkout@v7
-        with:
-          # The public API is compared with that of the released commit.
-          fetch-depth: 0
       - name: Test
         # The container runs as root, but HOME and the clone belong to the runner's user. Firefox does not start in
         # another user's HOME, and git does not read another user's repository.

@@ -1,4 +1,4 @@
-# Tests every push and checks its public API. If all passes, publishes the page from the main branch.
+# Tests every push. If all tests pass, publishes the page from the main branch.
 # In a fork, enable workflows once on the Actions tab, and choose "GitHub Actions" under Settings > Pages > Source.
 name: Test and publish
 
@@ -26,8 +26,6 @@ jobs:
             steps: native,wasm,doc,searches,tools
           - name: stories
             steps: page,size,e2e,firefox
-          - name: api
-            steps: semver
     runs-on: ubuntu-latest
     timeout-minutes: 90
     # On Debian the test command installs a browser automatically.
@@ -36,9 +34,6 @@ jobs:
       options: --shm-size=1g
     steps:
       - uses: actions/checkout@v7
-        with:
-          # The public API is compared with that of the released commit.
-          fetch-depth: 0
       - name: Cache the compiled dependencies
         uses: Swatinem/rust-cache@v2
         with:

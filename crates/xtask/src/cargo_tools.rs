@@ -5,12 +5,10 @@ use anyhow::Result;
 use crate::workspace::Workspace;
 use crate::{conda, shell};
 
-/// A program that `cargo install` builds.
+/// A program that conda-forge has under the same name, and that is otherwise built with its own lock file.
 pub(crate) struct CargoTool {
     package: &'static str,
     version: &'static str,
-    /// Whether conda-forge has a prebuilt package of this version under the same name.
-    is_on_conda_forge: bool,
 }
 
 /// Disables optimisation: a tool runs for seconds, but optimising it takes minutes.
@@ -21,31 +19,21 @@ const QUICK_BUILD: [&str; 4] = [
     "profile.release.debug=false",
 ];
 
-/// A tool that is available on conda-forge, and is otherwise built with its own lock file.
-fn prebuilt(package: &'static str, version: &'static str) -> CargoTool {
-    CargoTool { package, version, is_on_conda_forge: true }
-}
-
 /// Newer versions need a newer Rust than this workspace pins.
 pub(crate) fn trunk() -> CargoTool {
-    prebuilt("trunk", "0.21.14")
+    CargoTool { package: "trunk", version: "0.21.14" }
 }
 
 pub(crate) fn wasm_pack() -> CargoTool {
-    prebuilt("wasm-pack", "0.14.0")
+    CargoTool { package: "wasm-pack", version: "0.14.0" }
 }
 
 pub(crate) fn mdbook() -> CargoTool {
-    prebuilt("mdbook", "0.5.2")
+    CargoTool { package: "mdbook", version: "0.5.2" }
 }
 
 pub(crate) fn geckodriver() -> CargoTool {
-    prebuilt("geckodriver", "0.37.1")
-}
-
-/// This version must support the JSON format of the rustdoc that rust-toolchain.toml pins.
-pub(crate) fn semver_checks() -> CargoTool {
-    CargoTool { is_on_conda_forge: false, ..prebuilt("cargo-semver-checks", "0.51.0") }
+    CargoTool { package: "geckodriver", version: "0.37.1" }
 }
 
 impl CargoTool {
@@ -54,9 +42,7 @@ impl CargoTool {
     }
 
     pub(crate) fn install(&self, workspace: &Workspace) -> Result<()> {
-        if self.is_on_conda_forge {
-            conda::try_install(workspace, self.package, self.version)?;
-        }
+        conda::try_install(workspace, self.package, self.version)?;
         if self.is_installed(workspace)? { Ok(()) } else { self.compile(workspace) }
     }
 

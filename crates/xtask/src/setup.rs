@@ -18,7 +18,6 @@ pub(crate) enum Need {
     WasmPack,
     Trunk,
     MdBook,
-    SemverChecks,
     Browser,
     Firefox,
     Geckodriver,
@@ -31,12 +30,12 @@ pub(crate) enum Need {
 
 use Need::{
     Browser, Clippy, CoursePackages, Firefox, Geckodriver, MdBook, NpmPackages, Pandoc, PythonPackages,
-    Rustfmt, SemverChecks, Trunk, WasmBindgen, WasmPack, WasmTarget, WebKit,
+    Rustfmt, Trunk, WasmBindgen, WasmPack, WasmTarget, WebKit,
 };
 
 /// What `cargo xtask setup` installs. `CoursePackages` and `Pandoc` are large and only build the course samples, so
 /// those install them when they are built.
-pub(crate) const EVERYTHING: [Need; 14] = [
+pub(crate) const EVERYTHING: [Need; 13] = [
     Rustfmt,
     Clippy,
     WasmTarget,
@@ -50,7 +49,6 @@ pub(crate) const EVERYTHING: [Need; 14] = [
     PythonPackages,
     Trunk,
     MdBook,
-    SemverChecks,
 ];
 
 /// Whether to report prerequisites that are already installed.
@@ -109,9 +107,6 @@ impl Need {
                 "Trunk, which reloads the page on every change (several minutes without micromamba, once)"
             }
             MdBook => "mdBook, which builds the manual (a few minutes without micromamba, once)",
-            SemverChecks => {
-                "cargo-semver-checks, which compares the public API with the released one (several minutes, once)"
-            }
             Browser => "Chromium and its driver, which the browser tests use",
             Firefox => "Firefox, in which some of the tests run",
             Geckodriver => "geckodriver, which controls Firefox (a few minutes without micromamba, once)",
@@ -129,7 +124,7 @@ impl Need {
 
     /// Returns whether this may have to be built from source.
     fn is_compiled(self) -> bool {
-        matches!(self, WasmBindgen | WasmPack | Geckodriver | Trunk | MdBook | SemverChecks)
+        matches!(self, WasmBindgen | WasmPack | Geckodriver | Trunk | MdBook)
     }
 
     /// A further browser is only tested if it is installed or can be installed without user interaction.
@@ -151,7 +146,6 @@ impl Need {
             WasmPack => cargo_tools::wasm_pack().is_installed(workspace)?,
             Trunk => cargo_tools::trunk().is_installed(workspace)?,
             MdBook => cargo_tools::mdbook().is_installed(workspace)?,
-            SemverChecks => cargo_tools::semver_checks().is_installed(workspace)?,
             Browser => browsers::has_chromium_and_driver(workspace),
             Firefox => browsers::has_firefox(workspace),
             Geckodriver => cargo_tools::geckodriver().is_installed(workspace)?,
@@ -174,7 +168,6 @@ impl Need {
             WasmPack => cargo_tools::wasm_pack().install(workspace),
             Trunk => cargo_tools::trunk().install(workspace),
             MdBook => cargo_tools::mdbook().install(workspace),
-            SemverChecks => cargo_tools::semver_checks().install(workspace),
             Browser => system::CHROMIUM.install(workspace),
             Firefox => system::FIREFOX.install(workspace),
             Geckodriver => cargo_tools::geckodriver().install(workspace),

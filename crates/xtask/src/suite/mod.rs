@@ -6,7 +6,6 @@ mod counts;
 mod lints;
 mod native;
 pub(crate) mod quick;
-mod semver;
 pub(crate) mod steps;
 mod trunk_commands;
 

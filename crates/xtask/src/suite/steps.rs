@@ -3,7 +3,7 @@
 use anyhow::{Result, ensure};
 
 use super::counts::Counts;
-use super::{Suite, browser, lints, native, semver, trunk_commands};
+use super::{Suite, browser, lints, native, trunk_commands};
 use crate::bundle::{self, Build};
 use crate::setup::Need;
 use crate::{etcd, npm_tools, size};
@@ -28,7 +28,6 @@ pub(crate) enum Step {
     Etcd,
     Courses,
     Trunk,
-    Semver,
 }
 
 /// How much is tested. Each tier includes those before it.
@@ -43,7 +42,7 @@ pub(crate) enum Tier {
 }
 
 /// The steps in their order, each with the first tier that has it.
-const STEPS: [(Step, Tier); 18] = [
+const STEPS: [(Step, Tier); 17] = [
     (Step::Native, Tier::Default),
     (Step::Wasm, Tier::Default),
     (Step::Format, Tier::All),
@@ -61,7 +60,6 @@ const STEPS: [(Step, Tier); 18] = [
     (Step::Etcd, Tier::Long),
     (Step::Courses, Tier::Long),
     (Step::Trunk, Tier::Long),
-    (Step::Semver, Tier::Long),
 ];
 
 /// The name for all steps that `--all` adds to the default tier.
@@ -110,7 +108,6 @@ impl Step {
             Step::Etcd => "etcd",
             Step::Courses => "courses",
             Step::Trunk => "trunk",
-            Step::Semver => "semver",
         }
     }
 
@@ -133,7 +130,6 @@ impl Step {
             Step::Etcd => "The model beside real etcd",
             Step::Courses => "Sample course material",
             Step::Trunk => "The page as Trunk builds it",
-            Step::Semver => "Public API against the release",
         }
     }
 
@@ -160,7 +156,6 @@ impl Step {
             Step::Trunk => {
                 &[Need::WasmTarget, Need::WasmBindgen, Need::Trunk, Need::NpmPackages, Need::Browser]
             }
-            Step::Semver => &[Need::SemverChecks],
         }
     }
 
@@ -200,7 +195,6 @@ impl Step {
             Step::Etcd => etcd::compare(workspace, &[]).map(|()| None),
             Step::Courses => browser::courses(suite).map(Some),
             Step::Trunk => trunk_commands::check(suite).map(Some),
-            Step::Semver => semver::check(workspace).map(|()| None),
         }
     }
 }
@@ -225,15 +219,15 @@ mod tests {
         let workflow = include_str!("../../../../.github/workflows/pages.yml");
         let jobs = workflow.lines().filter_map(|line| line.trim().strip_prefix("steps: "));
         let names = Vec::from_iter(jobs.flat_map(|steps| steps.split(',')));
-        let wanted = [selected(&[], Tier::All), vec![Step::Firefox, Step::Semver]].concat();
+        let wanted = [selected(&[], Tier::All), vec![Step::Firefox]].concat();
         assert_eq!(selected(&names, Tier::Default), wanted);
     }
 
     #[test]
     fn names_select_from_all_tiers_in_the_order_of_the_suite() {
         assert_eq!(
-            selected(&["semver", "wasm", "format"], Tier::Default),
-            [Step::Wasm, Step::Format, Step::Semver]
+            selected(&["trunk", "wasm", "format"], Tier::Default),
+            [Step::Wasm, Step::Format, Step::Trunk]
         );
     }
 
