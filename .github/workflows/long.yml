@@ -18,6 +18,10 @@ jobs:
       options: --shm-size=1g
     steps:
       - uses: actions/checkout@v7
+      # Without this step, the tests would install Debian's Node 18, which is too old for some of the npm packages.
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
       - name: Test
         # The container runs as root, but HOME and the clone belong to the runner's user. Firefox does not start in
         # another user's HOME, and git does not read another user's repository.

@@ -34,6 +34,10 @@ jobs:
       options: --shm-size=1g
     steps:
       - uses: actions/checkout@v7
+      # Without this step, the tests would install Debian's Node 18, which is too old for some of the npm packages.
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
       - name: Cache the compiled dependencies
         uses: Swatinem/rust-cache@v2
         with:
