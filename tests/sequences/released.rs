@@ -6,7 +6,8 @@ use serde_json::Value;
 
 use super::finished;
 
-const RELEASED: [&str; 1] = [include_str!("released/b8fffa18.jsonl")];
+const RELEASED: [&str; 2] =
+    [include_str!("released/b8fffa18.jsonl"), include_str!("released/4766a1a5.jsonl")];
 
 #[test]
 fn every_released_sequence_has_the_same_result_in_each_line() {
