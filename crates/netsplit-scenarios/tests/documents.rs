@@ -7,6 +7,8 @@ use std::{env, fs};
 use netsplit_scenarios::document::error::OpenError;
 use netsplit_scenarios::document::limits;
 use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::link::fragment::Fragment;
+use netsplit_scenarios::link::{Position, load, load_text, share};
 use netsplit_scenarios::open::check;
 use netsplit_scenarios::registry::protocols;
 use netsplit_sim::describe::ParamValue;
@@ -14,6 +16,7 @@ use netsplit_sim::encode::Digest;
 use netsplit_sim::history::Operation;
 use netsplit_sim::history::Value::Absent;
 use netsplit_sim::id::Link;
+use netsplit_sim::network::LinkModel;
 use netsplit_sim::time::SimTime;
 use netsplit_sim::workload::{ClientSpec, Workload};
 use proptest::prelude::{ProptestConfig, prop_assert_eq, proptest};
@@ -99,10 +102,36 @@ fn the_defaults_of_schema_1_are_frozen_and_hold_every_parameter_of_every_protoco
 #[test]
 fn a_document_with_every_field_has_them_all_written() {
     let text = crate::common::plain().to_json();
-    assert_eq!(text.matches("\"schema\": 1").count(), 1);
+    assert_eq!(text.matches("\"schema\": 2").count(), 1);
     for field in ["\"bandwidth\": null", "\"under_way\": \"drop\"", "\"election_timeout_min\""] {
         assert!(text.contains(field), "{field} is missing in {text}");
     }
+}
+
+/// The settings of all links, and of the link that is an exception, in a file that starts with these fields.
+fn link_and_exception(start: &str) -> [LinkModel; 2] {
+    let network = r#"{"link": {"delay": {"constant": "1ms"}, "fifo": true, "loss": 5},
+                     "links": [{"on": "n1>n2", "link": {"loss": 0}}]}"#;
+    let file = format!(r#"{{{start} "network": {network}}}"#);
+    let record = load_text(&Fragment::default(), &file).unwrap().record;
+    let shared = load(&share(&record, &Position::default(), &[])).unwrap().record;
+    assert_eq!(shared, record, "a link keeps the settings");
+    [record.scenario.network.link, record.scenario.network.links[0].1.clone()]
+}
+
+#[test]
+fn an_exception_inherits_the_settings_of_all_links() {
+    for start in ["", r#""schema": 2,"#] {
+        let [link, exception] = link_and_exception(start);
+        assert_ne!(exception.loss, link.loss);
+        assert_eq!(LinkModel { loss: link.loss, ..exception }, link);
+    }
+}
+
+#[test]
+fn an_exception_in_schema_1_inherits_nothing() {
+    let [_, exception] = link_and_exception(r#""schema": 1,"#);
+    assert_eq!(exception, RunRecord::from_json("{}").unwrap().scenario.network.link);
 }
 
 /// Asserts that the document is rejected with a message that contains `part`.
@@ -146,7 +175,7 @@ fn a_bad_field_is_named_with_what_is_allowed() {
     refuses(r#"{"speed": 0}"#, "speed must be");
     refuses(r#"{"title": 5}"#, "title must be a string of at most 120 characters, not 5");
     refuses("[]", "a scenario must be an object with fields such as protocol");
-    refuses(r#"{"schema": 0}"#, "schema must be a whole number from 1 to 1, not 0");
+    refuses(r#"{"schema": 0}"#, "schema must be a whole number from 1 to 2, not 0");
 }
 
 #[test]

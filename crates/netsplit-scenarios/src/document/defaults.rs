@@ -68,6 +68,17 @@ impl Defaults {
     }
 }
 
+/// Gives each entry of `network.links` the settings of `network.link` that it does not name itself.
+pub(crate) fn inherit_link_settings(document: &mut Value) {
+    let Some(Value::Object(common)) = document.pointer("/network/link").cloned() else { return };
+    let entries = document.pointer_mut("/network/links").and_then(Value::as_array_mut);
+    for entry in entries.into_iter().flatten().filter_map(Value::as_object_mut) {
+        if let Value::Object(own) = entry.entry("link").or_insert(Record::new().into()) {
+            fill_record(own, &common);
+        }
+    }
+}
+
 /// A record has several fields, each with its own default. An object with one field is an enum variant, for
 /// which a partial default would make no sense.
 fn as_record(value: &Value) -> Option<&Record> {

@@ -14,6 +14,7 @@ use super::student::Student;
 use super::{LessonError, map_settings};
 use crate::document::error::{LinkError, OpenError};
 use crate::document::run_record::RunRecord;
+use crate::document::versions::FIRST_SCHEMA;
 use crate::gallery::{self, GalleryItem};
 use crate::link::fragment::{Source, parse_fragment};
 use crate::sequence::on_demand;
@@ -97,7 +98,8 @@ impl<'a> Written<'a> {
 
     fn record(self) -> Result<RunRecord, LinkError> {
         let mut fragment = match self {
-            Self::Document(text) => return Ok(RunRecord::from_file(text)?),
+            // Answer sheets are graded against the lesson's run, so a new schema must not change it.
+            Self::Document(text) => return Ok(RunRecord::from_handwritten(text, FIRST_SCHEMA)?),
             Self::Sequence(text) => return Ok(on_demand::whole(text)?),
             Self::Fragment(text) => parse_fragment(text)?,
             Self::Path(path) => parse_fragment(&format!("#scenario={path}"))?,

@@ -17,12 +17,12 @@ use serde_json::Value;
 
 use self::param_times::resolve_param_times;
 use self::validate::bad_setting;
-use crate::document::defaults::Defaults;
+use crate::document::defaults::{Defaults, inherit_link_settings};
 use crate::document::error::OpenError;
 use crate::document::expectation::Expectation;
 use crate::document::json::parse;
 use crate::document::run_record::{Entry, RunRecord};
-use crate::document::versions::{self, ENGINE, SCHEMA};
+use crate::document::versions::{self, ENGINE, FIRST_SCHEMA, SCHEMA};
 use crate::document::written_form::read_part;
 use crate::document::{Scenario, limits};
 use crate::registry::{self, Registered};
@@ -110,16 +110,21 @@ impl Scenario {
 impl RunRecord {
     /// Parses a document from a file or an unpacked link. Omitted fields take the frozen defaults of its schema.
     pub fn from_json(text: &str) -> Result<Self, OpenError> {
-        Self::from_document(parse(text)?)
+        Self::from_document(parse(text)?, FIRST_SCHEMA)
     }
 
     /// Like `from_json`, but an omitted version means the current one. Links omit versions that equal the frozen
     /// defaults, whereas saved files name them, so a file without them was written by hand.
     pub(crate) fn from_file(text: &str) -> Result<Self, OpenError> {
+        Self::from_handwritten(text, SCHEMA)
+    }
+
+    /// Like `from_file`, with the schema to assume if the document names none.
+    pub(crate) fn from_handwritten(text: &str, assumed_schema: u32) -> Result<Self, OpenError> {
         let document = parse(text)?;
         let [omits_engine, omits_behaviour] =
             ["engine", "behaviour"].map(|name| document.get(name).is_none());
-        let mut record = Self::from_document(document)?;
+        let mut record = Self::from_document(document, assumed_schema)?;
         if omits_engine {
             record.scenario.engine = ENGINE;
         }
@@ -129,8 +134,10 @@ impl RunRecord {
         Ok(record)
     }
 
-    fn from_document(mut document: Value) -> Result<Self, OpenError> {
-        versions::upgrade(&document)?;
+    fn from_document(mut document: Value, assumed_schema: u32) -> Result<Self, OpenError> {
+        if versions::schema_of(&document)?.unwrap_or(assumed_schema) > FIRST_SCHEMA {
+            inherit_link_settings(&mut document);
+        }
         validate::derive_participants(&mut document)?;
         preset::expand(&mut document)?;
         Defaults::frozen().fill(&mut document);
@@ -164,6 +171,8 @@ impl RunRecord {
     /// The document on one line, omitting fields that equal the frozen defaults.
     pub(crate) fn to_slim_json(&self) -> String {
         let mut document = self.written();
+        // Those are the first schema's defaults, so the result is in that schema, which every release reads.
+        document["schema"] = FIRST_SCHEMA.into();
         Defaults::frozen().slim(&mut document);
         document.to_string()
     }
