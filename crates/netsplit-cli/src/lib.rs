@@ -5,6 +5,7 @@
 //! | commands and options | [`arguments`] |
 //! | exit statuses | [`exit`] |
 //! | turning input into a run, a history or solutions | `source`, `target`, `case`, `handed_in`, `fences` |
+//! | which files may be replaced | `files`, `picture_folder` |
 //! | running, exporting, replaying, checking, exploring | `command`, `driver` |
 //! | output | `output`, `report`, `outcome`, `search_report`, `judged`, `expected`, `staleness`, `outliers`, `part_table`, `progress` |
 //!
@@ -30,12 +31,14 @@ mod duration;
 pub mod exit;
 mod expected;
 mod fences;
+mod files;
 mod handed_in;
 mod judged;
 mod outcome;
 mod outliers;
 mod output;
 mod part_table;
+mod picture_folder;
 mod progress;
 mod report;
 mod requirement;
@@ -67,6 +70,7 @@ pub fn run(
 ) -> Exit {
     match Arguments::try_parse_from(words) {
         Ok(arguments) => {
+            files::begin_command();
             let done = command::run(arguments.command, out, err);
             exit::report(done, err)
         }

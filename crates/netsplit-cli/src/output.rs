@@ -6,6 +6,8 @@ use std::path::Path;
 
 use anyhow::Result;
 
+use crate::files;
+
 /// Runs a command that writes to the file if there is one, and otherwise to `out`.
 pub(crate) fn redirected<T>(
     path: Option<&Path>,
@@ -27,8 +29,11 @@ struct LateFile<'a> {
 
 impl LateFile<'_> {
     fn with<T>(&mut self, action: impl FnOnce(&mut BufWriter<File>) -> io::Result<T>) -> io::Result<T> {
-        let file = self.file.take().map_or_else(|| File::create(self.path).map(BufWriter::new), Ok);
-        file.and_then(|file| action(self.file.insert(file)))
+        let file = match self.file.take() {
+            Some(file) => file,
+            None => BufWriter::new(files::create(self.path).map_err(io::Error::other)?),
+        };
+        action(self.file.insert(file))
             .map_err(|error| io::Error::new(error.kind(), format!("{}: {error}", self.path.display())))
     }
 }

@@ -1,7 +1,6 @@
 //! Resolves user input to a run and a position in it, or to a history.
 
-use std::fs::File;
-use std::io::{self, Read, Write};
+use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, anyhow, bail};
@@ -20,6 +19,7 @@ use netsplit_scenarios::sequence;
 
 use crate::arguments::SetArguments;
 use crate::diagnostics;
+use crate::files;
 
 /// The resolved input.
 pub(crate) enum ResolvedInput {
@@ -158,13 +158,9 @@ fn text(what: &str, most: usize) -> Result<Option<(String, String)>> {
 
 /// Reads a file, or standard input if the path is `-`, and decodes it regardless of which program saved it.
 pub(crate) fn read(path: &Path, most: Option<usize>) -> Result<String> {
-    let input: Box<dyn Read> =
-        if path == Path::new("-") { Box::new(io::stdin()) } else { Box::new(File::open(path)?) };
     // One byte over the limit is enough to reject the input, and some encodings use two bytes per character.
     let most = most.map_or(u64::MAX, |most| 2 * (most as u64 + 1));
-    let mut bytes = Vec::new();
-    input.take(most).read_to_end(&mut bytes)?;
-    Ok(text::decode(&bytes)?.into_owned())
+    Ok(text::decode(&files::read(path, most)?)?.into_owned())
 }
 
 /// Opens the contents of a file: a scenario, a run, a trace (whose run opens where the trace ended), a

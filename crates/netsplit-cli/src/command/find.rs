@@ -1,10 +1,9 @@
 //! `netsplit find`: searches for a run that meets a goal, and shrinks it.
 
-use std::fs;
 use std::io::Write;
 use std::time::Instant;
 
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Result, bail, ensure};
 use netsplit_explore::find::exhaustive::{Bounds, Exhaustive, GivenBounds};
 use netsplit_explore::find::{Finding, Options, Results, Search, Trial};
 use netsplit_scenarios::document::run_record::RunRecord;
@@ -18,6 +17,7 @@ use netsplit_view::stage::graph::rename;
 use crate::arguments::FindArguments;
 use crate::driver::drive;
 use crate::exit::Exit;
+use crate::files;
 use crate::progress::Progress;
 use crate::search_report::{SearchReport, Shrunk, Tried};
 use crate::{diagnostics, report, source, story};
@@ -39,6 +39,8 @@ pub(super) fn find(arguments: &FindArguments, out: &mut dyn Write, err: &mut dyn
             "netsplit: bounds such as --restarts apply only with --exhaustive; --with chooses faults"
         )?;
     }
+    // A long search must not end with a refusal that was certain from the start.
+    arguments.out.iter().try_for_each(|path| files::ensure_replaceable(path, files::NamedBy::User))?;
     let search = Search::new(&opened.record, &options(arguments))?;
 
     let begun = Instant::now();
@@ -155,5 +157,5 @@ fn shrink(search: &Search, found: &Finding, err: &mut dyn Write) -> Result<Shrun
 
 fn save(arguments: &FindArguments, shrunk: Option<&Shrunk>) -> Result<()> {
     let (Some(path), Some(shrunk)) = (&arguments.out, shrunk) else { return Ok(()) };
-    fs::write(path, shrunk.finding.record.to_json()).with_context(|| path.display().to_string())
+    files::write(path, shrunk.finding.record.to_json())
 }

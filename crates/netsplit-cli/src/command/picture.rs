@@ -1,10 +1,9 @@
 //! `netsplit picture`: a moment of a run, or a whole sequence, as a standalone SVG.
 
-use std::fs;
 use std::io::Write;
 use std::path::Path;
 
-use anyhow::{Context, Result, anyhow, bail};
+use anyhow::{Result, anyhow, bail};
 use netsplit_scenarios::document::limits;
 use netsplit_scenarios::input::links_in_text::first_link;
 use netsplit_scenarios::link::{self, Opened, Position};
@@ -19,6 +18,7 @@ use netsplit_view::picture::{Options, PRINT_WIDTH, Subject, Theme, What, svg};
 use super::picture_document::{self, is_markdown};
 use crate::arguments::{Kind, PictureArguments};
 use crate::exit::Exit;
+use crate::files;
 use crate::sequence_report::note_early_end;
 use crate::source;
 use crate::target::Target;
@@ -66,7 +66,7 @@ pub(super) fn picture(
         }
     };
     match &arguments.out {
-        Some(path) => fs::write(path, drawn).with_context(|| path.display().to_string())?,
+        Some(path) => files::write(path, drawn)?,
         None => out.write_all(drawn.as_bytes())?,
     }
     Ok(Exit::Fine)

@@ -1,9 +1,8 @@
 //! `netsplit picture notes.md --out built/notes.md`: a Markdown document with a picture in the place of each fence.
 
-use std::fs;
-use std::io::{self, Read, Write};
+use std::io::Write;
 use std::ops::Range;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use anyhow::{Context, Result, bail, ensure};
 use netsplit_scenarios::document::limits;
@@ -14,11 +13,11 @@ use super::{check_figures, picture};
 use crate::arguments::{Kind, PictureArguments};
 use crate::exit::Exit;
 use crate::fences::{self, Fence};
+use crate::files;
+use crate::picture_folder::{Illustrated, destination, picture_name};
 use crate::splice::Lines;
 
 const ENDINGS: [&str; 5] = ["md", "markdown", "mdx", "qmd", "rmd"];
-/// `embed.js` knows a picture by this title, because site generators rename or inline its file.
-const TITLE: &str = "Netsplit";
 /// The file's own description has all of a longer figure.
 const LONGEST_ALTERNATIVE: usize = 600;
 
@@ -32,7 +31,7 @@ pub(super) fn write(arguments: &PictureArguments, target: &Path, err: &mut dyn W
         bail!("each fence of a document says itself what it shows; leave out {option}");
     }
     let source = Path::new(arguments.what.trim());
-    let bytes = read(source).with_context(|| source.display().to_string())?;
+    let bytes = files::read(source, u64::MAX).with_context(|| source.display().to_string())?;
     let figures = fences::find(&text::decode(&bytes).with_context(|| source.display().to_string())?);
     if let Some(exit) = check_figures::report(source, &figures, err)? {
         writeln!(err, "netsplit: a figure fails, so nothing was written")?;
@@ -43,11 +42,10 @@ pub(super) fn write(arguments: &PictureArguments, target: &Path, err: &mut dyn W
         "a figure that is not checked would keep its answers, so nothing was written; correct it first"
     );
     let lines = Lines::of(&bytes);
-    let stem = target.file_stem().unwrap_or_default().to_string_lossy();
-    let mut files = Vec::new();
+    let mut pictures = Vec::new();
     let mut replacements = Vec::new();
     for (fence, number) in figures.fences.iter().zip(1..) {
-        let name = format!("{stem}-{number}.svg");
+        let name = picture_name(target, number);
         let mut remarks = Vec::new();
         let (svg, image) = drawn(arguments, fence, &name, &mut remarks)?;
         for remark in String::from_utf8_lossy(&remarks).lines() {
@@ -60,10 +58,10 @@ pub(super) fn write(arguments: &PictureArguments, target: &Path, err: &mut dyn W
             )?;
         }
         replacements.push(paragraph(&lines, fence, &image));
-        files.push((target.with_file_name(name), svg.into_bytes()));
+        pictures.push(svg);
     }
-    files.push((target.to_owned(), lines.with(&replacements)));
-    save(source, &files)?;
+    let document = lines.with(&replacements);
+    Illustrated { path: target, document, pictures, is_exam: arguments.question }.save()?;
     Ok(Exit::Fine)
 }
 
@@ -72,14 +70,6 @@ fn useless_option(arguments: &PictureArguments) -> Option<&'static str> {
     let others = [("--what", is_of_one_moment), ("--set", !arguments.set.set.is_empty())];
     picture::stage_option(arguments)
         .or(others.into_iter().find_map(|(name, is_given)| is_given.then_some(name)))
-}
-
-fn read(source: &Path) -> io::Result<Vec<u8>> {
-    if source != Path::new("-") {
-        return fs::read(source);
-    }
-    let mut bytes = Vec::new();
-    io::stdin().read_to_end(&mut bytes).map(|_| bytes)
 }
 
 /// The picture of a fence, and the Markdown that shows it.
@@ -96,7 +86,7 @@ fn drawn(
         writeln!(err, "this picture shows its answers; --question leaves them out")?;
     }
     let svg = picture::of_whole(arguments, &draft, err)?;
-    let image = format!("![{}]({} \"{TITLE}\")", escaped(&alternative(&draft)), address(name));
+    let image = format!("![{}]{}", escaped(&alternative(&draft)), destination(name));
     let fragment = link::fragment(draft.text(), None);
     let is_linked = !draft.is_question() && !arguments.no_caption && fragment.len() <= limits::FRAGMENT_BYTES;
     Ok(match arguments.page.as_deref().filter(|_| is_linked) {
@@ -137,15 +127,6 @@ fn escaped(text: &str) -> String {
     text.chars().map(letter).collect()
 }
 
-/// Bundlers take an address without `./` for the name of a package.
-fn address(name: &str) -> String {
-    let byte = |byte: u8| match byte {
-        _ if byte.is_ascii_alphanumeric() || b"-._".contains(&byte) => char::from(byte).to_string(),
-        _ => format!("%{byte:02X}"),
-    };
-    ["./".to_owned()].into_iter().chain(name.bytes().map(byte)).collect()
-}
-
 /// The lines of a fence, and the paragraph that replaces them inside the same list or quote. Unlike a fence, a paragraph
 /// needs blank lines to keep it apart from its neighbours.
 fn paragraph(lines: &Lines<'_>, fence: &Fence, image: &str) -> (Range<usize>, String) {
@@ -162,21 +143,4 @@ fn paragraph(lines: &Lines<'_>, fence: &Fence, image: &str) -> (Range<usize>, St
     let below = if is_text(own.end) { &*blank } else { "" };
     let last_end = if lines.line(own.end - 1).ends_with(['\r', '\n']) { end } else { "" };
     (own, [above, prefix, image, last_end, below].concat())
-}
-
-fn save(source: &Path, files: &[(PathBuf, Vec<u8>)]) -> Result<()> {
-    for (path, _) in files {
-        let is_source = path.exists() && source.exists() && same_file::is_same_file(source, path)?;
-        ensure!(
-            !is_source,
-            "{} is the input, which would lose its fences; choose another --out",
-            path.display()
-        );
-    }
-    for (path, bytes) in files {
-        let named = || path.display().to_string();
-        path.parent().map_or(Ok(()), fs::create_dir_all).with_context(named)?;
-        fs::write(path, bytes).with_context(named)?;
-    }
-    Ok(())
 }

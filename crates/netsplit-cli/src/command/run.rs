@@ -1,6 +1,6 @@
 //! `netsplit run`: runs a link, a file or a gallery name, then writes exports and a report.
 
-use std::fs::{self, File};
+use std::fs;
 use std::io::{BufWriter, Write};
 use std::path::Path;
 use std::thread;
@@ -23,6 +23,7 @@ use crate::arguments::RunArguments;
 use crate::diagnostics;
 use crate::exit::{self, Exit};
 use crate::expected::{self, Checked};
+use crate::files;
 use crate::progress::Progress;
 use crate::report::{self, Report};
 use crate::source;
@@ -46,6 +47,7 @@ fn watch(arguments: &RunArguments, out: &mut dyn Write, err: &mut dyn Write) -> 
     let mut last =
         saved().with_context(|| format!("{} is not a file that can be watched", path.display()))?;
     loop {
+        files::begin_command();
         let _told = exit::report(once(arguments, out, err), err);
         writeln!(err, "netsplit: waiting for {} to be saved; press Ctrl+C to stop", path.display())?;
         // The file may briefly be missing while an editor replaces it.
@@ -150,7 +152,7 @@ fn write(
     write: impl FnOnce(&mut dyn Write) -> Result<(), ExportError>,
 ) -> Result<()> {
     let name = path.display().to_string();
-    let mut file = BufWriter::new(File::create(path).with_context(|| name.clone())?);
+    let mut file = BufWriter::new(files::create(path)?);
     write(&mut progress.writing(&name, &mut file)).with_context(|| name.clone())?;
     file.flush().with_context(|| name.clone())
 }

@@ -1,6 +1,5 @@
 //! `netsplit sweep --vary`: runs one scenario over the values of one or two variables, on all cores.
 
-use std::fs::File;
 use std::io::{BufWriter, Write};
 
 use anyhow::{Context, Result, bail};
@@ -18,6 +17,7 @@ use super::sweep::form_of;
 use crate::arguments::SweepArguments;
 use crate::driver;
 use crate::exit::Exit;
+use crate::files;
 use crate::study_report;
 
 pub(super) fn run(
@@ -34,7 +34,7 @@ pub(super) fn run(
     let limit = limit.transpose()?;
     // The file is created first, so that a bad path does not cost the runs.
     let file = match &arguments.out {
-        Some(path) => Some((path, File::create(path).with_context(|| path.display().to_string())?)),
+        Some(path) => Some((path, files::create(path)?)),
         None => None,
     };
     let results = driver::results(&plan.batch());

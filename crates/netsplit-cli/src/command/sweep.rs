@@ -1,6 +1,5 @@
 //! `netsplit sweep`: runs one scenario with many seeds on all cores, and merges shards.
 
-use std::fs::{self, File};
 use std::io::{BufWriter, Write};
 use std::path::{Path, PathBuf};
 
@@ -17,6 +16,7 @@ use super::study;
 use crate::arguments::{SweepArguments, SweepCommand};
 use crate::driver::drive;
 use crate::exit::Exit;
+use crate::files;
 use crate::outliers;
 use crate::progress::Progress;
 use crate::source;
@@ -79,7 +79,7 @@ fn swept(what: &str, arguments: &SweepArguments, out: &mut dyn Write, err: &mut 
         return conclude(&rows(&plan, &seeds, &measures, Form::Csv, out)?, err);
     };
     let name = || path.display().to_string();
-    let mut file = BufWriter::new(File::create(path).with_context(name)?);
+    let mut file = BufWriter::new(files::create(path)?);
     let found = rows(&plan, &seeds, &measures, form_of(path), &mut file).with_context(name)?;
     file.flush().with_context(name)?;
     outliers::tell(&plan, seeds.count(), &found.outliers, out)?;
@@ -144,7 +144,7 @@ fn merge(shards: &[PathBuf], file: Option<&Path>, out: &mut dyn Write) -> Result
     }
     let whole = sweep::merge(texts.iter().map(|(name, text)| (name.as_str(), text.as_str())))?;
     match file {
-        Some(path) => fs::write(path, whole).with_context(|| path.display().to_string())?,
+        Some(path) => files::write(path, whole)?,
         None => out.write_all(whole.as_bytes())?,
     }
     Ok(Exit::Fine)

@@ -6,17 +6,13 @@ use std::path::{Path, PathBuf};
 use netsplit_view::picture::caption;
 use pulldown_cmark::{Event, Parser, Tag};
 
-use crate::shell::{Called, file, netsplit};
+use crate::shell::{Called, empty_folder, netsplit};
 
 const FIGURE: &str = "messages A B\n\"Zoë’s <b>*clock*</b> [1] & $x$\"\nset clocks=vector\nA sends m to B\nexpect send m is at 1";
 
 /// A new folder with `notes.md`.
 fn folder(name: &str, notes: &[u8]) -> PathBuf {
-    let folder = file(&format!("document-{name}"));
-    if folder.exists() {
-        fs::remove_dir_all(&folder).unwrap();
-    }
-    fs::create_dir_all(&folder).unwrap();
+    let folder = empty_folder(&format!("document-{name}"));
     fs::write(folder.join("notes.md"), notes).unwrap();
     folder
 }

@@ -1,4 +1,5 @@
 //! The built program, as a shell sees it: what it prints, what it writes, and how it exits.
+#![expect(clippy::disallowed_methods, reason = "the ban is for the program, and not for its tests")]
 
 mod agreeing;
 mod asking;
@@ -30,6 +31,9 @@ mod namesakes;
 mod options;
 mod outages;
 mod outcomes;
+// Links and redirections need a POSIX shell.
+#[cfg(unix)]
+mod overwriting;
 mod own_lessons;
 mod replaying;
 mod review_claims;

@@ -61,6 +61,16 @@ pub fn file(name: &str) -> PathBuf {
     folder.join(name)
 }
 
+/// Creates an empty folder for this test.
+pub fn empty_folder(name: &str) -> PathBuf {
+    let folder = file(name);
+    if folder.exists() {
+        fs::remove_dir_all(&folder).expect("target/ can be written to");
+    }
+    fs::create_dir_all(&folder).expect("target/ can be written to");
+    folder
+}
+
 /// Creates a temporary file for this test that contains `text`.
 pub fn file_with(name: &str, text: &str) -> String {
     let path = file(name);
