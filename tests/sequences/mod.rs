@@ -9,6 +9,7 @@ mod lines;
 mod log_model;
 mod paper;
 mod promises;
+mod questions;
 mod quiz;
 mod random;
 mod released;

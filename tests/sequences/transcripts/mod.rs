@@ -4,7 +4,6 @@ mod histories;
 mod history_model;
 mod messages;
 mod messages_model;
-mod questions;
 
 use netsplit_scenarios::sequence::transcript::Transcript;
 use netsplit_scenarios::sequence::transcript::history::TypedHistory;

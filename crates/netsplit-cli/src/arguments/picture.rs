@@ -36,9 +36,12 @@ pub struct PictureArguments {
     /// Omit the caption and the link that reopens the picture in the page
     #[arg(long)]
     pub no_caption: bool,
-    /// Leave out a sequence's clocks, verdicts, answers and expectations, and its link
+    /// Draw a sequence as an exam question, without its answers and its link; the default if it has `show question`
     #[arg(long)]
     pub question: bool,
+    /// Draw the answers, even of a sequence that has `show question`
+    #[arg(long, conflicts_with = "question")]
+    pub solution: bool,
     /// Draw a small picture without the caption and the text around the edge
     #[arg(long, conflicts_with = "size")]
     pub thumbnail: bool,

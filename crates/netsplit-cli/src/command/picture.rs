@@ -3,7 +3,7 @@
 use std::io::Write;
 use std::path::Path;
 
-use anyhow::{Result, anyhow, bail};
+use anyhow::{Result, anyhow, bail, ensure};
 use netsplit_scenarios::document::limits;
 use netsplit_scenarios::input::links_in_text::first_link;
 use netsplit_scenarios::link::{self, Opened, Position};
@@ -47,7 +47,10 @@ pub(super) fn picture(
     })?;
     note_early_end(&opened.record, err)?;
     let draft = sequence_text(&opened).map(|text| Draft::new(&text)).transpose()?;
-    let draft = if arguments.question { Some(question(arguments, draft, err)?) } else { draft };
+    if draft.is_none() {
+        check_no_question(arguments, &opened)?;
+    }
+    let draft = draft.map(|draft| as_asked(arguments, draft, err)).transpose()?;
     let drawn = match (kind(arguments, &opened, draft.as_ref()), draft) {
         (_, Some(draft)) if draft.transcript().is_some() => {
             let is_own = |kind| matches!(kind, Kind::Diagram | Kind::History);
@@ -72,41 +75,56 @@ pub(super) fn picture(
     Ok(Exit::Fine)
 }
 
-/// The picture of a whole sequence. A document has no moment to show, so it gets the strip for a cluster.
-pub(super) fn of_whole(arguments: &PictureArguments, draft: &Draft, err: &mut dyn Write) -> Result<String> {
+/// The picture of a figure in a document, and the draft that it shows, which is a question if that is asked for. A
+/// document has no moment to show, so it gets the strip for a cluster.
+pub(super) fn of_figure(
+    arguments: &PictureArguments,
+    text: &str,
+    err: &mut dyn Write,
+) -> Result<(String, Draft)> {
+    let draft = as_asked(arguments, Draft::new(text)?, err)?;
     let is_diagram =
         arguments.kind.map_or(draft.picture() == Some(Picture::Diagram), |kind| kind == Kind::Diagram);
-    if is_diagram || draft.transcript().is_some() {
-        diagram(arguments, draft, err)
-    } else {
-        strip(arguments, draft, err)
-    }
+    let draw = if is_diagram || draft.transcript().is_some() { diagram } else { strip };
+    Ok((draw(arguments, &draft, err)?, draft))
 }
 
-/// The sequence without its answers. The other kinds of picture have verdicts that cannot be left out.
-fn question(arguments: &PictureArguments, draft: Option<Draft>, err: &mut dyn Write) -> Result<Draft> {
-    let Some(draft) = draft else { bail!("only an unchanged sequence has a question; leave out --question") };
+fn is_question(arguments: &PictureArguments, draft: &Draft) -> bool {
+    arguments.question || draft.show().is_question && !arguments.solution
+}
+
+/// What to do for a picture with answers.
+fn way_to_solution(arguments: &PictureArguments) -> &'static str {
+    if arguments.question { "leave out --question" } else { "add --solution" }
+}
+
+/// Checks that no question is asked of a run that no text gives.
+fn check_no_question(arguments: &PictureArguments, opened: &Opened) -> Result<()> {
+    let source = opened.record.scenario.extension().sequence.map(|it| Draft::new(&it.text)).transpose()?;
+    let is_asked = source.map_or(arguments.question, |draft| is_question(arguments, &draft));
+    ensure!(!is_asked, "only an unchanged sequence has a question; {}", way_to_solution(arguments));
+    Ok(())
+}
+
+/// The draft, or else its question. Only the diagram and the strip can hide answers.
+fn as_asked(arguments: &PictureArguments, draft: Draft, err: &mut dyn Write) -> Result<Draft> {
+    if !is_question(arguments, &draft) {
+        return Ok(draft);
+    }
     let is_whole = draft.transcript().is_some()
         || arguments.kind.is_none_or(|kind| matches!(kind, Kind::Diagram | Kind::Strip));
     if let Some(option) = stage_option(arguments).or((!is_whole).then_some("--what")) {
-        bail!("a question is the diagram or the strip of a whole sequence; leave out {option}");
+        let other = way_to_solution(arguments);
+        bail!("a question is the diagram or the strip of a whole sequence; leave out {option}, or {other}");
     }
-    if let Some(line) = draft.steps().iter().find(|line| line.verdict.ends_playing()) {
-        bail!(
-            "line {} cannot happen, and its picture would say so; put `impossible:` before it",
-            line.number
-        );
-    }
+    let question = draft.question()?;
     for line in draft.steps().iter().filter(|line| line.verdict == Verdict::NotMet) {
         writeln!(err, "netsplit: line {} does not hold, which the question does not show", line.number)?;
     }
     if arguments.page.is_some() {
-        writeln!(
-            err,
-            "netsplit: --page has no effect with --question, because a link would give the answers away"
-        )?;
+        writeln!(err, "netsplit: --page has no effect on a question, whose picture has no link")?;
     }
-    Ok(draft.question()?)
+    Ok(question)
 }
 
 /// The kind that is asked for, or else the one that a sequence chooses.
@@ -114,7 +132,7 @@ fn kind(arguments: &PictureArguments, opened: &Opened, draft: Option<&Draft>) ->
     let chosen = draft.filter(|_| stage_option(arguments).is_none()).map(|draft| match draft.picture() {
         Some(Picture::Diagram) => Kind::Diagram,
         Some(Picture::Logs) => Kind::Strip,
-        None if draft.is_question() || opened.position == Position::default() => Kind::Strip,
+        None if opened.position == Position::default() => Kind::Strip,
         Some(Picture::Cluster) | None => Kind::Stage,
     });
     arguments.kind.or(chosen).unwrap_or(Kind::Stage)

@@ -79,13 +79,7 @@ fn drawn(
     name: &str,
     err: &mut dyn Write,
 ) -> Result<(String, String)> {
-    let mut draft = Draft::new(&fence.text)?;
-    if arguments.question {
-        draft = draft.question()?;
-    } else if draft.show().is_question {
-        writeln!(err, "this picture shows its answers; --question leaves them out")?;
-    }
-    let svg = picture::of_whole(arguments, &draft, err)?;
+    let (svg, draft) = picture::of_figure(arguments, &fence.text, err)?;
     let image = format!("![{}]{}", escaped(&alternative(&draft)), destination(name));
     let fragment = link::fragment(draft.text(), None);
     let is_linked = !draft.is_question() && !arguments.no_caption && fragment.len() <= limits::FRAGMENT_BYTES;

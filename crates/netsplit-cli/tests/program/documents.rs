@@ -114,6 +114,16 @@ fn a_question_has_no_answer_and_no_link() {
 }
 
 #[test]
+fn a_fence_with_show_question_has_its_answers_only_in_the_solution() {
+    let folder = folder("marked", format!("```netsplit\n{FIGURE}\nshow question\n```\n").as_bytes());
+    for (name, options, has_answers) in [("exam", &[][..], false), ("solution", &["--solution"], true)] {
+        assert_eq!(built(&folder, &format!("{name}.md"), options).code, 0);
+        assert_eq!(text(&folder, &format!("{name}.md")).contains("expect"), has_answers);
+        assert_eq!(text(&folder, &format!("{name}-1.svg")).contains("[1,1]"), has_answers);
+    }
+}
+
+#[test]
 fn after_a_failure_nothing_is_written() {
     let good = "```netsplit\ncp 2\n```\n";
     for (more, out, options, code, words) in [

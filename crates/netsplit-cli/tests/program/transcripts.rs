@@ -40,6 +40,9 @@ fn an_answer_fails_only_check_and_an_expectation() {
         ("picture --what strip", OVERTAKEN, "", 2, "leave out --what"),
         ("picture --question", OVERTAKEN, "", 0, "Which orders hold?"),
         ("picture --question --what stage", "cp 2", "", 2, "leave out --what"),
+        ("picture --what metrics", "cp 2", "; show question", 2, "leave out --what, or add --solution"),
+        ("picture --step 1", "cp 2", "; show question", 2, "leave out --step, or add --solution"),
+        ("picture --solution --what stage", "cp 2", "; show question", 0, "<svg"),
         ("picture --question", "raft 3; S1 writes A", "", 2, "`impossible:`"),
         ("picture --question --page https://example.org/", STALE, "", 0, "--page has no effect"),
     ] {
@@ -73,4 +76,13 @@ fn a_question_is_the_same_whatever_its_answers_and_expectations_say() {
         question(OVERTAKEN.into())
     );
     assert!(question(OVERTAKEN.into()).contains("m2"));
+}
+
+#[test]
+fn show_question_draws_the_question_unless_the_solution_is_asked_for() {
+    let text = "messages A B; set clocks=vector; A does a; B does b; is a before b?";
+    let marked = format!("{text}; show question");
+    assert_eq!(called("picture", &marked).out, called("picture --question", text).out);
+    assert!(!called("picture", &marked).out.contains("concurrent"));
+    assert!(called("picture --solution", &marked).out.contains("concurrent"));
 }

@@ -119,6 +119,10 @@ impl Code {
         }
     }
 
+    pub(super) fn value_of(&self, constant: &Constant) -> &str {
+        self.text[constant.value.clone()].trim_matches('"')
+    }
+
     pub(super) fn set(&mut self, constant: &Constant, value: &str) {
         let quote = if constant.kind == ConstantKind::Word { "\"" } else { "" };
         self.text.replace_range(constant.value.clone(), &[quote, value, quote].concat());

@@ -12,7 +12,7 @@ use super::line::{Action, Line, Plan, TypedLogs};
 use super::play::play;
 use super::read::{clean, is_transcript, read, settings, stand_in};
 use super::transcript::{Outline, TRANSCRIBER, Transcript};
-use super::{Correction, LineResult, Mistake, Picture, Played, Show, Verdict, question, record};
+use super::{Correction, LineResult, Mistake, Picture, Played, Show, TypedRow, Verdict, question, record};
 use crate::document::run_record::RunRecord;
 use crate::registry::log_tables::{self, Reach};
 use crate::registry::textbooks::IDLE_SYSTEM;
@@ -85,12 +85,29 @@ impl Draft {
         })
     }
 
-    /// The same figure without its answers: expectations, attempts, clocks, verdicts and the results of its lines.
+    /// The same figure without its answers. Its [text](Self::text) has none either, so students may be given that.
+    ///
+    /// It fails, and names a line, if the answers cannot be hidden.
     pub fn question(&self) -> Result<Self, Mistake> {
-        let mut draft = Self::new(&question::without_claims(&self.text, &self.plan))?;
-        draft.played.lines.iter_mut().for_each(question::hide_result);
-        draft.transcript.iter_mut().for_each(Transcript::hide_answers);
-        Ok(Self { is_question: true, ..draft })
+        let mut draft = Self { is_question: true, ..Self::new(&question::text(self)?)? };
+        question::check(&draft)?;
+        let results = (1..).zip(&draft.played.lines);
+        draft.played.lines =
+            results.map(|(step, it)| question::result(it, draft.shows_outcome(step))).collect();
+        draft.played.record.scenario.forget_moments();
+        draft.transcript = draft.transcript.map(question::transcript);
+        Ok(draft)
+    }
+
+    /// Whether a picture may show what the protocol does in a step, and not only what its line says.
+    pub fn shows_outcome(&self, step: usize) -> bool {
+        let is_above = |(line, about): (&Line, usize)| line.number < about;
+        !self.is_question || self.line(step).zip(self.show.about_line).is_some_and(is_above)
+    }
+
+    /// Its typed logs, if it has any.
+    pub fn typed_rows(&self) -> Vec<TypedRow> {
+        question::typed_rows(&self.plan)
     }
 
     /// Whether its answers are [hidden](Self::question).
@@ -134,10 +151,13 @@ impl Draft {
     /// The picture that the text asks for, if any. Only the diagram has lanes to order.
     pub fn picture(&self) -> Option<Picture> {
         let implied = self.implies_diagram().then_some(Picture::Diagram);
-        match self.show.picture.filter(|_| self.transcript.is_none()) {
-            // The cluster cannot hide its verdicts.
-            Some((Picture::Cluster, _)) if self.is_question => Some(Picture::Diagram),
-            chosen => chosen.map(|(picture, _)| picture).or(implied),
+        let has_table = self.plan.typed_logs().is_some();
+        match self.show.picture.filter(|_| self.transcript.is_none()).map(|(picture, _)| picture) {
+            chosen if !self.is_question => chosen.or(implied),
+            Some(Picture::Diagram) => Some(Picture::Diagram),
+            Some(Picture::Logs) if self.shows_outcome(1) => Some(Picture::Logs),
+            // The cluster can hide nothing, and a strip without a table would be only text.
+            _ => Some(if has_table { Picture::Logs } else { Picture::Diagram }),
         }
     }
 
@@ -174,7 +194,11 @@ impl Draft {
 
     /// The lines that name the system, its settings and its flaws, and the sizes of quorums that they leave unsaid.
     pub fn settings(&self) -> Vec<String> {
-        if self.has_system { settings(&self.plan) } else { Vec::new() }
+        let mut all = if self.has_system { settings(&self.plan) } else { Vec::new() };
+        if self.is_question {
+            all.extend(question::unsaid_constants(&self.plan, &all));
+        }
+        all
     }
 
     /// The title, if the author has given one.
@@ -286,6 +310,16 @@ impl Draft {
     /// Whether a step asks a question.
     pub fn asks(&self, step: usize) -> bool {
         self.kind_of(step) == Some(Kind::Question)
+    }
+
+    /// Whether in a step a server or a client does something of its own accord.
+    pub fn acts(&self, step: usize) -> bool {
+        matches!(self.kind_of(step), Some(Kind::Action | Kind::Request))
+    }
+
+    /// Whether a step names a withheld message, which then arrives.
+    pub fn delivers(&self, step: usize) -> bool {
+        self.kind_of(step) == Some(Kind::Delivery)
     }
 
     /// Whether a step fires a timer by its name.

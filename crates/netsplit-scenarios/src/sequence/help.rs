@@ -42,7 +42,7 @@ const SHOWS: [(&str, &str); 5] = [
     ("show lanes S2 S1", word!("Puts these lanes of the diagram in this order. Clients have lanes too.")),
     (
         "show question",
-        word!("In an article or a presentation, hides the answers until the reader asks for them."),
+        word!("Hides the answers, until the reader asks for them. Students get a link without them."),
     ),
 ];
 

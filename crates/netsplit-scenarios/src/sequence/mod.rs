@@ -43,6 +43,7 @@ use thiserror::Error;
 
 use crate::document::run_record::RunRecord;
 pub use draft::Draft;
+pub use question::TypedRow;
 pub use read::completion::{Completions, completions};
 pub(crate) use read::correction::CORRECTOR;
 pub use read::correction::needs_to_correct;

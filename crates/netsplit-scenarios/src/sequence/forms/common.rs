@@ -9,7 +9,7 @@ use super::Part::{
     Client, Index, Is, KeyToDelete, KeyToRead, Message, NewValue, Optional, Order, Phrase, Property,
     Receiver, Servers, Sides, Subject, Time, Timer, Value, Values,
 };
-use super::{Announces, Clauses, Form, Kind, Needs};
+use super::{Announces, Asks, Clauses, Form, Kind, Needs};
 use crate::sequence::line::{Fault, UpTo};
 use crate::sequence::offers::Entry;
 
@@ -201,6 +201,7 @@ pub(super) const FORMS: &[Form] = &[
         parts: &[Phrase("who can be elected")],
         kind: Kind::Question,
         needs: Needs::Leader,
+        asks: Asks::Candidates,
         example: "who can be elected?",
         help: word!("Tries an election of each running server, and changes nothing."),
         cues: "who/which/who can/who could",
@@ -221,6 +222,7 @@ pub(super) const FORMS: &[Form] = &[
     Form {
         parts: &[Phrase("expect"), Subject, Phrase("leads/is leader/is the leader")],
         needs: Needs::Leaders,
+        asks: Asks::Role,
         example: "expect S1 leads",
         help: word!("The server believes that it leads."),
         cues: "lead",
@@ -230,6 +232,7 @@ pub(super) const FORMS: &[Form] = &[
     Form {
         parts: &[Phrase("expect"), Subject, Phrase("does not lead/is not leader/is not the leader")],
         needs: Needs::Leaders,
+        asks: Asks::Role,
         example: "expect S2 does not lead",
         help: word!("The server does not believe that it leads."),
         cues: "not lead/not be lead/no longer lead/is follower/be follower",
@@ -239,6 +242,7 @@ pub(super) const FORMS: &[Form] = &[
     Form {
         parts: &[Phrase("expect"), Subject, Phrase("has"), Values],
         needs: Needs::Contents,
+        asks: Asks::Contents,
         example: "expect S2 has A",
         help: word!("The server holds exactly these values, in this order. For none, write “nothing”."),
         cues: "has/have/contain/holds/hold/log",
@@ -248,6 +252,7 @@ pub(super) const FORMS: &[Form] = &[
     Form {
         parts: &[Phrase("expect"), Value, Is, Phrase("committed")],
         needs: Needs::Leader,
+        asks: Asks::Contents,
         example: "expect A is committed",
         help: word!("Some server has counted this value as committed, at any time."),
         cues: "commit/uncommitted/chosen/decid",
@@ -266,6 +271,7 @@ pub(super) const FORMS: &[Form] = &[
     Form {
         parts: &[Phrase("expect"), Subject, Phrase("knows"), Optional("that"), Value, Phrase("is committed")],
         needs: Needs::Leader,
+        asks: Asks::Contents,
         example: "expect S1 knows A is committed",
         help: word!("This server counts the value as committed now."),
         cues: "know commit/know chosen",
@@ -282,6 +288,7 @@ pub(super) const FORMS: &[Form] = &[
             Phrase("is committed"),
         ],
         needs: Needs::Leader,
+        asks: Asks::Contents,
         example: "expect S2 does not know A is committed",
         help: word!("This server does not count the value as committed now."),
         cues: "not know commit/not know chosen",
@@ -292,6 +299,7 @@ pub(super) const FORMS: &[Form] = &[
         parts: &[Phrase("expect"), Phrase("the read returns"), Values],
         kind: Kind::Expectation(Announces::ReadResult),
         needs: Needs::EarlierRead,
+        asks: Asks::Read,
         example: "expect the read returns A",
         help: word!("The last read has this answer."),
         cues: "return/read return/read gets/read gives/read sees/read is/sees/result",
@@ -301,6 +309,7 @@ pub(super) const FORMS: &[Form] = &[
     Form {
         parts: &[Phrase("expect"), Phrase("the read"), Is, Phrase("answered/acknowledged")],
         needs: Needs::EarlierRead,
+        asks: Asks::Read,
         example: "expect the read is answered",
         help: word!("The last read has succeeded."),
         cues: "read succe/read fail/read is success/read is refus/read is reject/read time out",
@@ -310,6 +319,7 @@ pub(super) const FORMS: &[Form] = &[
     Form {
         parts: &[Phrase("expect"), Phrase("the write"), Is, Phrase("answered/acknowledged")],
         needs: Needs::EarlierWrite,
+        asks: Asks::Write,
         example: "expect the write is answered",
         help: word!("The last write has succeeded."),
         cues: "write succe/write fail/write is success/write is refus/write is reject/write time out",
@@ -320,6 +330,7 @@ pub(super) const FORMS: &[Form] = &[
         parts: &[Phrase("expect"), Value, Is, Phrase("lost")],
         kind: Kind::Expectation(Announces::Loss),
         needs: Needs::Contents,
+        asks: Asks::Contents,
         example: "expect A is not lost",
         help: word!("A value is lost if no server has it, not even one that is down."),
         play: |player, line| player.expect_loss(&line.values, line.is_true),

@@ -24,6 +24,8 @@ pub(super) struct Form {
     pub(super) clauses: Clauses,
     pub(super) kind: Kind,
     pub(super) needs: Needs,
+    /// What it is about, if it is a question or an expectation.
+    pub(super) asks: Asks,
     /// A line of this form. [`help`](super::help) fills in its placeholders.
     pub(super) example: &'static str,
     /// What it does, in English.
@@ -141,6 +143,23 @@ pub(super) enum Announces {
     Loss,
 }
 
+/// What an inquiry is about, which decides how much of the run an exam question hides.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Asks {
+    /// The outcome of any line could state its answer.
+    Anything,
+    /// The role of its subject.
+    Role,
+    /// The values that servers hold, or have committed.
+    Contents,
+    /// The outcome of the last write.
+    Write,
+    /// The outcome of the last read.
+    Read,
+    /// Who could be elected next.
+    Candidates,
+}
+
 /// What a form needs of the system, or of the lines above it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Needs {
@@ -186,6 +205,7 @@ impl Form {
         clauses: Clauses::None,
         kind: Kind::Action,
         needs: Needs::Nothing,
+        asks: Asks::Anything,
         example: "",
         help: "",
         cues: "",

@@ -3,7 +3,7 @@
 use netsplit_words::word;
 
 use super::Part::{Index, Phrase, Subject};
-use super::{Form, Kind, Needs};
+use super::{Asks, Form, Kind, Needs};
 use crate::sequence::offers::Entry;
 
 pub(super) const FORMS: &[Form] = &[Form {
@@ -16,6 +16,7 @@ pub(super) const FORMS: &[Form] = &[Form {
     ],
     kind: Kind::Question,
     needs: Needs::PlainLogs,
+    asks: Asks::Contents,
     example: "can entry 1 of S1 be lost?",
     help: word!("Asks whether any later leader could overwrite this entry."),
     cues: "be lost/get lost/overwrit/safe",

@@ -13,6 +13,9 @@ use super::words::{self, Read, Words};
 const SHOW: &str = "show";
 const LANES: &str = "lanes";
 const QUESTION: &str = "question";
+const ONLY: &str = "only";
+const AT_LINE: &str = "at line";
+const ABOUT_LINE: &str = "about line";
 const PICTURES: [Picture; 3] = [Picture::Diagram, Picture::Cluster, Picture::Logs];
 
 /// A way to draw a sequence.
@@ -53,6 +56,10 @@ pub struct Show {
     pub lanes: Option<Vec<NodeId>>,
     /// Whether a reader sees the figure without its answers at first.
     pub is_question: bool,
+    /// Whether it is the students' copy of a question, whose readers are never offered the answers.
+    pub is_only_question: bool,
+    /// The number of a line from which on a question hides what the protocol does.
+    pub about_line: Option<usize>,
 }
 
 impl Show {
@@ -63,6 +70,8 @@ impl Show {
             if words.has(LANES) {
                 show.lanes.get_or_insert_default();
             }
+            // A mistake in this line must not uncover the answers.
+            show.is_question |= is_question_line(&words);
             show.with(words, names).unwrap_or(show)
         })
     }
@@ -74,13 +83,15 @@ impl Show {
             return Ok(Self { lanes: Some(lanes(words, names)?), ..self.clone() });
         }
         if words.eat(QUESTION) {
-            return words.end().map(|()| Self { is_question: true, ..self.clone() });
+            let is_only_question = words.eat(ONLY);
+            let about_line = words.peek().map(|_| line_number(&mut words, ABOUT_LINE)).transpose()?;
+            return Ok(Self { is_question: true, is_only_question, about_line, ..self.clone() });
         }
         let Some(picture) = PICTURES.into_iter().find(|picture| words.eat(picture.word())) else {
             let choices = [&PICTURES.map(Picture::word)[..], &[LANES, QUESTION]].concat();
             return Err(words.expected(say!("a picture"), &choices));
         };
-        let opening_line = words.peek().map(|_| line_number(&mut words)).transpose()?;
+        let opening_line = words.peek().map(|_| line_number(&mut words, AT_LINE)).transpose()?;
         Ok(Self { picture: Some((picture, words.number)), opening_line, ..self.clone() })
     }
 }
@@ -97,6 +108,18 @@ pub(in crate::sequence) fn is_show_line(line: &str) -> bool {
     is_setting(&Words::new(1, line))
 }
 
+/// Whether a line begins with `show question`.
+pub(in crate::sequence) fn is_question_line(words: &Words<'_>) -> bool {
+    let mut words = words.clone();
+    words.eat(SHOW) && words.eat(QUESTION)
+}
+
+/// The line that makes a text the students' copy of a question.
+pub(in crate::sequence) fn only_question(about_line: Option<usize>) -> String {
+    let about = about_line.map(|number| format!(", {ABOUT_LINE} {number}")).unwrap_or_default();
+    format!("{SHOW} {QUESTION} {ONLY}{about}")
+}
+
 /// Whether a line can only be meant as a `show` line, even if its second word is wrong.
 pub(in crate::sequence) fn is_meant(words: &Words<'_>, names: &Names) -> bool {
     is_setting(words) || words.clone().eat(SHOW) && node(SHOW, names).is_none()
@@ -108,11 +131,11 @@ pub(super) fn phrases() -> impl Iterator<Item = String> {
         .into_iter()
         .map(Picture::line)
         .chain([LANES, QUESTION].map(|word| [SHOW, " ", word].concat()))
-        .chain(["at line".to_owned()])
+        .chain([AT_LINE, ABOUT_LINE].map(str::to_owned))
 }
 
-fn line_number(words: &mut Words<'_>) -> Read<usize> {
-    words.expect("at line")?;
+fn line_number(words: &mut Words<'_>, phrase: &str) -> Read<usize> {
+    words.expect(phrase)?;
     let number = words.take(|word| word.parse().ok().filter(|number| *number > 0));
     let number = number.ok_or_else(|| words.expected(say!("the number of a line"), &[]))?;
     words.end().map(|()| number)

@@ -92,6 +92,12 @@ impl<'a> Words<'a> {
             .ok_or_else(|| self.mistake(say!("a caption is a text between two quotes, on a line of its own")))
     }
 
+    /// The line of which these are the words, up to its comment.
+    pub(in crate::sequence) fn without_comment<'line>(&self, line: &'line str) -> &'line str {
+        let end = self.text.as_ptr().addr() - line.as_ptr().addr() + self.text.len();
+        line[end..].find('#').map_or(line, |comment| line[..end + comment].trim_end())
+    }
+
     /// Moves the cursor to where this end of the line begins.
     pub(in crate::sequence) fn skip_to(&mut self, rest: &str) {
         self.position = split(&self.text[..self.text.len() - rest.len()]).len().min(self.words.len());

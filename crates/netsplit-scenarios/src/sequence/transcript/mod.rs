@@ -41,16 +41,6 @@ pub(crate) struct Transcriber {
 pub(crate) static TRANSCRIBER: LazyPart<Transcriber> =
     lazy!(transcriber in transcripts: Transcriber = Transcriber { read, completions, topics });
 
-impl Transcript {
-    /// Forgets what a question asks for.
-    pub(super) fn hide_answers(&mut self) {
-        match self {
-            Self::Messages(execution) => execution.hide_answers(),
-            Self::History(history) => history.hide_answers(),
-        }
-    }
-}
-
 fn is_history(text: &str) -> bool {
     textbooks::transcript_name(text) == Some(HISTORY)
 }

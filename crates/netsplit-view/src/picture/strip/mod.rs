@@ -4,6 +4,7 @@
 //! |---|---|
 //! | what the servers hold after a line | `table` |
 //! | which lines get a panel, and its text | `panels`, `votes` |
+//! | the same for a question | `question` |
 //! | paragraphs, signs and cells | `canvas` |
 //! | a table's geometry | `grid` |
 //! | rows of panels, the title and the legend | `sheet` |
@@ -11,6 +12,7 @@
 mod canvas;
 mod grid;
 mod panels;
+mod question;
 mod sheet;
 mod table;
 mod votes;

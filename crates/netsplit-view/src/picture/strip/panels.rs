@@ -10,7 +10,7 @@ use netsplit_words::say;
 
 use super::canvas::{Paragraph, TextStyle};
 use super::table::Table;
-use super::votes;
+use super::{question, votes};
 use crate::sequence::anomalies::{self, Anomaly};
 use crate::sequence::{ReplayError, answers};
 
@@ -25,9 +25,15 @@ pub(super) fn of(draft: &Draft) -> Result<Vec<Panel>, ReplayError> {
     if !draft.has_system() {
         return Ok(Vec::new());
     }
-    let run = open_read(&draft.played().record)?;
+    let mut run = open_read(&draft.played().record)?;
     let names = run.names().cloned();
-    notation::with(names.as_ref(), || Replay::new(draft, run)?.into_panels())
+    notation::with(names.as_ref(), || {
+        if draft.is_question() {
+            question::panels(draft, &mut *run)
+        } else {
+            Replay::new(draft, run)?.into_panels()
+        }
+    })
 }
 
 struct Replay<'a> {
@@ -142,7 +148,7 @@ impl<'a> Replay<'a> {
                 line.sentences.first().filter(|_| step == self.draft.first_step()).unwrap_or(&line.text);
             let text = line.caption.as_ref().unwrap_or(own);
             all.push(TextStyle::Caption.of(format!("({letters}) {text}")));
-            if self.draft.is_attempt(step) || is_question(line) && !line.sentences.is_empty() {
+            if self.draft.is_attempt(step) || is_question(line) {
                 all.push(if line.caption.is_some() && !is_question(line) {
                     TextStyle::Note.of(&line.text)
                 } else {

@@ -5,6 +5,7 @@
 //! | what there is to draw, without any lengths | [`story`] |
 //! | from a run to that | `recording`, with `servers` for the boxes, `wording` for the labels and `lanes` for the order |
 //! | which messages are left out | `selection` |
+//! | what a question may show of it | `question` |
 //! | where it all is | [`layout`], with `rows` for the heights, `cuts` for the walls and `labels` for the words on arrows |
 //! | the same for a transcript, which has no run | `figure`, with `events` for plain messages and `bars` for a history |
 //! | rectangles that must not overlap | [`area`] |
@@ -21,6 +22,7 @@ mod figure;
 mod labels;
 mod lanes;
 pub mod layout;
+mod question;
 mod recording;
 mod rows;
 mod selection;

@@ -15,7 +15,7 @@ use netsplit_words::say;
 use super::selection::{self, Recorded};
 use super::servers::{self, Detail, Shown};
 use super::story::{Aspect, Change, Cut, Ending, Event, Fate, Message, Remark, Section, Story, TextStyle};
-use super::{lanes, wording};
+use super::{lanes, question, wording};
 use crate::sequence::anomalies::{Anomaly, Cause};
 use crate::sequence::{ReplayError, answers};
 use crate::stage::held_values::ValueColours;
@@ -146,9 +146,7 @@ impl<'a> Recorder<'a> {
         {
             self.observe(server, Detail::End);
         }
-        if let Some(node) =
-            node.filter(|_| self.run.violations().len() > before.1 && !self.draft.is_question())
-        {
+        if let Some(node) = node.filter(|_| self.run.violations().len() > before.1) {
             self.add(node, Change::Mark(TextStyle::Alarm.of(say!("violation"))));
         }
         self.record_requests(before.0, handled);
@@ -169,6 +167,9 @@ impl<'a> Recorder<'a> {
     /// A script's servers may have roles, and send messages, before any event.
     fn record_start(&mut self) {
         for server in self.run.topology().servers() {
+            if self.draft.is_question() {
+                self.servers[usize::from(server.index())].forget_details();
+            }
             self.observe(server, Detail::End);
             let own = self.run.sent(self.run.step()).iter().filter(|sent| sent.id.link.from == server);
             self.send(own.map(|sent| self.recorded(sent, None, false)).collect());
@@ -346,8 +347,12 @@ impl<'a> Recorder<'a> {
         for change in [Change::Ends(Ending::Unserved), Change::Mark(TextStyle::Note.of(say!("no answer")))] {
             waiting.iter().for_each(|client| self.add(*client, change.clone()));
         }
-        let Self { draft, run, messages, mut sections, mut events, cuts, .. } = self;
+        let Self { draft, run, mut messages, mut sections, mut events, cuts, .. } = self;
         sections.last_mut().into_iter().for_each(|last| last.events.append(&mut events));
+        if draft.is_question() {
+            let unnamed = NodeId::client(run.names().map_or(0, |names| names.clients.len() as u16));
+            sections = question::sections(draft, &sections, &mut messages, unnamed);
+        }
         let messages = selection::keep_drawn(&messages, &mut sections);
         let has_versions = servers::rank_versions(&mut sections);
         let legend = wording::legend(&*run, &sections, has_versions);

@@ -53,6 +53,11 @@ impl Shown {
         Self { role, details: run.state_facts().server(server, &view).details, ..Self::default() }
     }
 
+    /// Lets the next boxes have all details that have a value. A student needs to know how a server begins.
+    pub(super) fn forget_details(&mut self) {
+        self.details.retain(|detail| detail.ends_with('–'));
+    }
+
     pub(super) fn leads(&self, run: &dyn Run) -> bool {
         run.facts().is_leader(self.role)
     }

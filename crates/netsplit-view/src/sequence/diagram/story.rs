@@ -236,7 +236,10 @@ impl Story {
                     }
                 };
                 let receivers = Vec::from_iter(fan.iter().map(receiver)).join(", ");
-                say!("sends “{label}” to {receivers}", label = self.messages[*fan.first()?].label, receivers)
+                match &*self.messages[*fan.first()?].label {
+                    "" => say!("sends a message to {receivers}", receivers),
+                    label => say!("sends “{label}” to {receivers}", label, receivers),
+                }
             }
             Change::Receives(index) => {
                 let late = Some(&self.messages[*index]).filter(|message| message.fate == Fate::Late)?;

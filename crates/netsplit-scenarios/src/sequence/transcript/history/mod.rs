@@ -198,9 +198,4 @@ impl TypedHistory {
     fn has_appends(&self) -> bool {
         self.operations.iter().any(|operation| matches!(operation.action, Action::Append(_)))
     }
-
-    pub(super) fn hide_answers(&mut self) {
-        self.findings.clear();
-        self.answers.clear();
-    }
 }

@@ -200,9 +200,4 @@ impl Execution {
         }
         words.join(" ")
     }
-
-    pub(super) fn hide_answers(&mut self) {
-        self.clocks = Clocks::None;
-        self.cuts.iter_mut().for_each(|cut| cut.from_future.clear());
-    }
 }
