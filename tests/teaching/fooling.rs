@@ -128,3 +128,43 @@ fn the_lines_that_students_are_given_are_not_mutated() {
     let keeps_them = |text: &str| text.contains("this.before = 1") && text.contains("this.after = 1");
     assert!(all.len() > 1 && all.iter().all(|it| keeps_them(&it.text)), "{all:#?}");
 }
+
+const SPREAD: &str = include_str!("../../exercises/example.rhai");
+
+#[test]
+fn a_solution_that_stops_retrying_fails() {
+    let spread = exercise(SPREAD);
+    let text = spread.text_in(SPREAD);
+    let counting =
+        text.replace("if me == 1 {", "this.tries = (this.tries ?? 0) + 1; if me == 1 && this.tries < 100 {");
+    let timing = [3_000, 20_000, 3_500_000]
+        .map(|limit| text.replace("if me == 1", &format!("if me == 1 && now < {limit}")));
+    for text in timing.iter().chain([&counting]) {
+        assert_fails(&spread, text, "Finally all know");
+    }
+}
+
+#[test]
+fn without_walls_a_server_is_absent_for_long() {
+    let solution = SPREAD.replace(r#"["loss", "wall"]"#, r#"["crash", "restart"]"#).replace(
+        "fn start() {\n    this.knows = me == 1;",
+        "const ON_DISK = [\"knows\"];\nfn first_boot() { this.knows = me == 1; }\nfn start() {",
+    );
+    let spread = exercise(&solution);
+    let text = spread.text_in(&solution);
+    let graded = grade(&spread, text, 1);
+    assert!(graded.has_passed, "{}", graded.reason);
+    assert_fails(&spread, &text.replace("if me == 1", "if me == 1 && now < 20000"), "Finally all know");
+}
+
+#[test]
+fn a_list_that_outgrows_its_limit_in_a_long_outage_fails_nobody() {
+    let spread = exercise(SPREAD);
+    let after = |statement: &str| {
+        spread.text_in(SPREAD).replace("fn on_tell() {", &format!("fn on_tell() {{ {statement}"))
+    };
+    let noting = after("if this.notes == () { this.notes = []; } for i in 0..10 { this.notes.push(i); }");
+    let graded = grade(&spread, &noting, 1);
+    assert!(graded.has_passed && graded.reason.contains("Further runs were given up"), "{}", graded.reason);
+    assert_fails(&spread, &after("if now > 30000 { throw \"enough\"; }"), "enough");
+}

@@ -62,11 +62,11 @@ fn a_class_is_graded_against_the_checks_of_the_teacher() {
     let called = grade(&exercise(10).fragment().to_string(), &["--file", &class, "--seed", "7", "--csv"]);
     let rows = [
         "student,exercise,passed,runs,seed,reason,failing_run,link",
-        "Ada,Spread the word,yes,22,7,",
+        "Ada,Spread the word,yes,27,7,",
         "Ben,Spread the word,no,1,7,",
         "Cem,Spread the word,no,0,7,\"line 1, column 4: all is reserved for the checks\"",
         "Dee,Spread the word,no,0,7,there is no link",
-        "Eve,Spread the word,yes,22,7,",
+        "Eve,Spread the word,yes,27,7,",
     ];
     assert_eq!((called.code, called.out.lines().count()), (3, rows.len()), "{called:?}");
     for (line, start) in called.out.lines().zip(rows) {

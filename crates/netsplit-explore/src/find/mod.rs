@@ -29,6 +29,7 @@
 
 mod action;
 mod aim;
+mod blackout;
 mod claims;
 mod coverage;
 #[doc(hidden)]

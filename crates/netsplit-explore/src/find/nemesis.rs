@@ -68,10 +68,12 @@ impl Nemesis {
             ))
         };
         let probes = Vec::from_iter(record.scenario.topology().clients().filter_map(probe));
+        let fixed = plan.fixed.clone();
         let (agenda, occurrences) = (BTreeMap::new(), BTreeMap::new());
         let mut nemesis =
             Self { striker: Striker::new(record), plan, agenda, added: 0, occurrences, seen: None };
-        nemesis.schedule(scheduled.into_iter().map(|entry| (entry.at, entry.what)).chain(probes));
+        nemesis
+            .schedule(scheduled.into_iter().map(|entry| (entry.at, entry.what)).chain(probes).chain(fixed));
         nemesis
     }
 

@@ -7,6 +7,7 @@ use netsplit_sim::random::Draw;
 use netsplit_sim::time::{SimDuration, SimTime};
 
 use super::action::{Action, Target};
+use super::aim::Fault;
 use super::goal::Goal;
 use super::judge::{RECOVERY, time_of};
 use super::random::{Choose, keyed};
@@ -15,7 +16,7 @@ use super::search::Search;
 /// The shortest duration of a fault, which is less than any message takes.
 pub(super) const INSTANT: SimDuration = SimDuration::from_micros(100);
 /// The time after [`RECOVERY`] in which late requests are answered and properties are checked once more.
-const LAST_LOOK: SimDuration = SimDuration::from_millis(1_100);
+pub(super) const LAST_LOOK: SimDuration = SimDuration::from_millis(1_100);
 /// The checks of an exercise may wait by themselves, and then have a shorter deadline than they allow.
 const SHORTEST_RECOVERY: SimDuration = SimDuration::from_secs(3);
 /// No fault begins later, however long the scenario is.
@@ -40,6 +41,8 @@ pub(super) struct Plan {
     /// How many times as many requests the clients send as in the scenario.
     pub(super) load: u32,
     pub(super) tactics: Vec<Tactic>,
+    /// A fault at given times, which waits for no cue.
+    pub(super) fixed: Fault,
     /// The source of all later choices.
     pub(super) draw: Draw,
 }
@@ -147,6 +150,7 @@ impl Plan {
         Self {
             seed: if is_first { scenario.seed } else { draw.below(1_000_000) },
             tactics,
+            fixed: Vec::new(),
             until: (if is_first { to.max(SimTime::ZERO + tail) } else { to + tail })
                 .max(wanted.unwrap_or_default()),
             to: if is_first { SimTime::ZERO } else { to },
@@ -181,6 +185,7 @@ impl Plan {
         let (servers, to) = (search.base.scenario.nodes, SimTime::ZERO + timeouts(10));
         Self {
             tactics: tactics.collect(),
+            fixed: Vec::new(),
             from: SimTime::ZERO,
             until: to + if judges_liveness { time_to_recover(search, to) } else { timeouts(3) },
             probes_at: None,

@@ -42,6 +42,8 @@ pub(crate) enum Method {
     Long,
     /// One fault many times, with time to recover in between.
     Repeated,
+    /// One outage of up to an hour.
+    Blackout,
 }
 
 impl Method {

@@ -10,6 +10,7 @@ use netsplit_sim::history::Function;
 use netsplit_sim::workload::Workload;
 
 use super::action::Action;
+use super::blackout;
 use super::finding::Finding;
 use super::goal::Goal;
 use super::nemesis::Nemesis;
@@ -39,6 +40,9 @@ impl Search {
             Method::Focused => self.start(number, Plan::focused(self, number), &self.goal, traces),
             Method::Long => self.start(number, Plan::long(self, number), &self.goal, traces),
             Method::Repeated => self.start(number, Plan::repeated(self, number), &self.goal, traces),
+            Method::Blackout => self
+                .start(number, Plan::blackout(self, number), &self.goal, traces)
+                .map(|trial| trial.with_most_steps(blackout::MOST_STEPS)),
             Method::Walks => self.start_walks(number, traces),
         }
     }

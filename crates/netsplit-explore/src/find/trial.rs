@@ -36,6 +36,7 @@ pub struct Trial {
     start: Option<Box<dyn Run>>,
     /// The lines of the script that have run, if they are traced.
     lines: Option<BTreeSet<usize>>,
+    most_steps: u64,
 }
 
 /// The result of one run. It can be serialised, to pass between workers.
@@ -71,7 +72,12 @@ impl Trial {
         let mut lines = traces.then(BTreeSet::new);
         let run = traced(&mut lines, || open_read(&record))?;
         let start = matches!(scheduler, Scheduler::Walks(..)).then(|| run.fork());
-        Ok(Self { number, record, run, judge, scheduler, start, lines })
+        Ok(Self { number, record, run, judge, scheduler, start, lines, most_steps: MOST_STEPS })
+    }
+
+    /// Replaces the number of steps after which the run is cut short.
+    pub(super) fn with_most_steps(self, most_steps: u64) -> Self {
+        Self { most_steps, ..self }
     }
 
     /// Takes at most this many steps. Returns the outcome once the run is over.
@@ -120,7 +126,7 @@ impl Trial {
             if let Some(met) = self.judge.after_step(run, scenario) {
                 return Ok(Slice::Ended(Some(met)));
             }
-            if run.step().0 >= MOST_STEPS {
+            if run.step().0 >= self.most_steps {
                 self.judge.is_undecided = true;
                 return Ok(Slice::Ended(None));
             }

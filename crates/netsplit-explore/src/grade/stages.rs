@@ -2,11 +2,12 @@
 
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::exercise::Exercise;
+use netsplit_sim::time::SimTime;
 use netsplit_words::say;
 
 use super::grading::{Grading, STEPS};
 use super::{Grade, search};
-use crate::find::{FindError, Method, Search};
+use crate::find::{FindError, Finding, Goal, Method, Search};
 
 /// Most wrong solutions fail within the first runs of some stage, so the stages take turns, up to this many runs.
 const ROUNDS: [u64; 3] = [20, 200, u64::MAX];
@@ -18,6 +19,10 @@ const RUNS_PER_LONG: u64 = 120;
 const FEWEST_LONG: u64 = 4;
 /// The runs for each fault that can be repeated. One lasts almost three simulated minutes.
 const RUNS_PER_REPEATED: u64 = 2;
+/// The property that an error in a script violates.
+const NO_MISTAKE: &str = "no-mistake";
+/// The shortest outages have ended by this time.
+const LATE: SimTime = SimTime::from_millis(120_000);
 
 /// The runs of one search.
 struct Stage {
@@ -36,6 +41,7 @@ enum Kind {
     Focused,
     Long,
     Repeated,
+    Blackout,
 }
 
 impl Kind {
@@ -44,7 +50,7 @@ impl Kind {
         match self {
             Self::Own | Self::Size(_) | Self::Focused => ROUNDS[0],
             Self::Long => ROUNDS[1],
-            Self::Repeated => ROUNDS[2],
+            Self::Repeated | Self::Blackout => ROUNDS[2],
         }
     }
 }
@@ -75,6 +81,7 @@ impl Stage {
             }
             // The teacher has not asked for these runs, so their cost is not held against a solution.
             Kind::Focused | Kind::Long | Kind::Repeated => grade.failure.is_some().then_some(grade),
+            Kind::Blackout => grade.failure.as_ref().is_some_and(|it| !is_late_error(it)).then_some(grade),
         }
     }
 
@@ -88,8 +95,15 @@ impl Stage {
             Kind::Focused => say!("Nothing found in {runs} runs with one type of fault each.", runs),
             Kind::Long => say!("Nothing found in {runs} long runs.", runs),
             Kind::Repeated => say!("Nothing found in {runs} runs that repeat one fault.", runs),
+            Kind::Blackout => say!("Nothing found in {runs} runs with an outage of up to an hour.", runs),
         })
     }
+}
+
+/// A correct solution, or the teacher's checks, may note every attempt in a list. A long outage then exceeds the
+/// limits of scripts, which no task mentions.
+fn is_late_error(failure: &Finding) -> bool {
+    matches!(&failure.goal, Goal::Property(name) if name == NO_MISTAKE) && failure.time > LATE
 }
 
 /// The stages, cheapest runs first. The exercise's own come before all, since their first run has no faults.
@@ -109,6 +123,8 @@ fn stages(exercise: &Exercise, record: &RunRecord, seed: u64) -> Result<Vec<Stag
     ));
     let repeated = RUNS_PER_REPEATED * own.repeatable_faults() as u64;
     stages.extend((repeated > 0).then(|| Stage::new(Kind::Repeated, own.by(Method::Repeated), repeated)));
+    let blackouts = own.blackouts() as u64;
+    stages.extend((blackouts > 0).then(|| Stage::new(Kind::Blackout, own.by(Method::Blackout), blackouts)));
     Ok(stages)
 }
 
