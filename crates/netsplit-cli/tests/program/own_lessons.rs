@@ -89,3 +89,30 @@ fn a_control_finds_each_students_leader_and_a_formula_gets_a_warning() {
     let one_server = text.replace("1s crash:leader", "1s crash:n1");
     assert_eq!(netsplit(&["check-lesson", &file_with("one-server.md", &one_server)]).code, 3);
 }
+
+#[test]
+fn a_number_that_the_run_does_not_have_is_a_problem_wherever_it_is_written() {
+    let places = [
+        ("do:crash:n2", "do:ACTION", 17),
+        ("\"1s cut:", "\"1s ACTION\", \"1s cut:", 21),
+        ("\"1s crash:n1\"", "\"1s crash:n1\", \"2s ACTION\"", 45),
+        ("fresh = true", "do = [\"3s ACTION\"]", 36),
+        ("level = 1", "do = [\"3s ACTION\"]\nlevel = 1", 5),
+    ];
+    let actions = [
+        ("timer:n1:99", "timers, numbered from 0"),
+        ("ask:c1:read:0:by:99", "1 to 5 replicas"),
+        ("ask:c1:read:0:by:6", "1 to 5 replicas"),
+        ("tamper:n2>n1:99", "ways to tamper"),
+        ("tamper:n9>n1:0", "this run has no n9"),
+    ];
+    let in_control = actions.map(|action| (places[0], action));
+    for ((old, new, line), (action, problem)) in
+        in_control.into_iter().chain(places.map(|it| (it, actions[0])))
+    {
+        let file = file_with("numbers.md", &LESSON.replacen(old, &new.replace("ACTION", action), 1));
+        let called = netsplit(&["check-lesson", &file]);
+        let is_listed = |said: &str| said.starts_with(&format!("{file}:{line}: ")) && said.contains(problem);
+        assert!(called.code == 3 && called.out.lines().any(is_listed), "{new}, {action}: {called:?}");
+    }
+}

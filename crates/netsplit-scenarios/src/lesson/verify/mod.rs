@@ -3,12 +3,14 @@
 //! | what must hold | file |
 //! |---|---|
 //! | steps open, and the moments, participants and parameters that they name exist | `references.rs` |
+//! | the numbers of timers, alterations and replicas are in range | `numbers.rs` |
 //! | exactly one choice comes true; a goal is met by its solution, and not by the untouched run | `claims.rs` |
 //! | the text has no LaTeX and no unread control, which is only a warning | `markup.rs` |
 //! | no block has a wrong label, which is only a warning | `../markdown/mislabelled.rs` |
 
 mod claims;
 mod markup;
+mod numbers;
 mod references;
 
 use std::rc::Rc;
@@ -24,7 +26,10 @@ pub fn errors(own: &OwnLesson) -> Vec<MarkdownError> {
 /// The other problems of a lesson without [`errors`], one check at a time. All protocols must be loaded.
 pub fn checks(own: Rc<OwnLesson>) -> impl Iterator<Item = Option<MarkdownError>> {
     let links = references::broken_links(&own).into_iter().map(Some);
-    links.chain((0..own.lesson.blocks().count()).map(move |block| claims::problem(&own.lesson, block)))
+    let numbers = Vec::from_iter((0..own.lesson.steps.len()).flat_map(|step| numbers::problems(&own, step)));
+    links
+        .chain(numbers.into_iter().map(Some))
+        .chain((0..own.lesson.blocks().count()).map(move |block| claims::problem(&own.lesson, block)))
 }
 
 /// What the author probably did not mean, although the lesson works.
