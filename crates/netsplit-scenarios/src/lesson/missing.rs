@@ -40,7 +40,7 @@ fn counted(run: &dyn Run, expectation: &Expectation, tally: &Tally) -> Option<St
             let rule = run.about().rules.iter().find(|rule| rule.name == name)?;
             say!("“{rule}”", rule = blanked(rule.sentence))
         }
-        Expectation::Together { name, is, differ, .. } => together(run, name, is, differ.as_deref()),
+        Expectation::Together { name, is, differ, .. } => together(run, name, is, differ.as_deref(), count),
         Expectation::Ops { client, outcome, after, by, .. } => {
             operations(*client, outcome) + span(*after, *by).as_str()
         }
@@ -58,17 +58,22 @@ fn counted(run: &dyn Run, expectation: &Expectation, tally: &Tally) -> Option<St
 
 /// Describes what a `together` expectation counts, and names the servers that it has found. Scripts choose
 /// their own names for roles and fields, so these are quoted instead of being used as words of the sentence.
-fn together(run: &dyn Run, name: &str, is: &str, differ: Option<&str>) -> String {
+fn together(run: &dyn Run, name: &str, is: &str, differ: Option<&str>, count: u32) -> String {
     let mut servers = match name {
         "role" => say!("servers in the role “{role}”", role = told_role(run, is)),
+        "badge" => say!("servers that show “{is}”", is),
         _ => say!("servers whose “{name}” is “{is}”", name, is),
     };
     let ids: Vec<String> = in_english(|| servers_showing(run, name, is).map(|id| id.to_string()).collect());
     if !ids.is_empty() {
         servers = format!("{servers} ({})", ids.join(", "));
     }
-    match differ {
-        Some(other) => say!("{servers}, counting each value of “{other}” once", servers, other),
+    // That the servers must differ needs saying only if it is why some of them do not count.
+    match differ.filter(|_| ids.len() > count as usize) {
+        Some("badge") => {
+            say!("{servers}, where those with the same text under their names count as one", servers)
+        }
+        Some(other) => say!("{servers}, where those with the same “{other}” count as one", servers, other),
         None => servers,
     }
 }
@@ -79,6 +84,9 @@ fn shown(run: &dyn Run, expectation: &Expectation) -> Option<String> {
         Expectation::Field { node, name, is, .. } if name == "role" => {
             let (found, role) = (field(run, *node, name), told_role(run, is));
             say!("the role of {node} is “{found}”, but must be “{role}”", node, found, role)
+        }
+        Expectation::Field { node, name, is, .. } if name == "badge" => {
+            say!("{node} shows “{found}”, but must show “{is}”", node, found = field(run, *node, name), is)
         }
         Expectation::Field { node, name, is, .. } => {
             let found = field(run, *node, name);

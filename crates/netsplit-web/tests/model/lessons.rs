@@ -134,8 +134,11 @@ fn what_is_missing_quotes_the_names_of_a_script_and_names_the_servers() {
     };
     let undecided = "servers in the role “knows”: 0 of 3";
     assert_eq!(missing("#lesson=agreement/3", "clock:n3:+1ms", "play:900ms"), [undecided]);
-    let agreed = "servers in the role “done” (n2, n4), counting each value of “order” once: 1 of 2";
+    let agreed =
+        "servers in the role “done” (n2, n4), where those with the same “order” count as one: 1 of 2";
     assert_eq!(missing("#lesson=liars", "cut:n3|n2", "play:2.6s"), [agreed]);
+    let alone = "servers in the role “leader” (n1): 1 of 2";
+    assert_eq!(missing("#lesson=first-cut/3", "crash:n5", "play:1.5s"), [alone]);
 }
 
 #[test]
