@@ -87,6 +87,14 @@ fn remember(nodes) {
     if event.kind == "message" { this.last_note = now; }
 }
 
+// Each note carries a stamp.
+fn always_stamped(nodes) {
+    if event.sent.some(|note| note.body.stamp == ()) {
+        fail("send_event returned nothing at {node}. End it with the stamp.",
+            event.server);
+    }
+}
+
 // Each event has a higher time than the previous one at its server.
 fn always_increasing(nodes) {
     if this.step != () && !(this.step.time > this.step.before) {

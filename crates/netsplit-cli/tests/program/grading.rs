@@ -83,3 +83,13 @@ fn what_is_not_an_exercise_is_a_usage_error() {
         assert!(called.code == 2 && called.err.contains(reason), "{called:?}");
     }
 }
+
+#[test]
+fn a_function_that_returns_no_stamp_is_named() {
+    let code = "const ON_DISK = [\"clock\"]; fn first_boot() { this.clock = 0; }
+        fn local_event() { this.clock += 1; }
+        fn send_event() { this.clock += 1; }
+        fn receive_event(stamp) { this.clock = max(this.clock, stamp) + 1; }";
+    let called = grade("lamports-clock", &[&file_with("no-stamp.rhai", code)]);
+    assert!(called.out.contains("send_event returned nothing"), "{called:?}");
+}
