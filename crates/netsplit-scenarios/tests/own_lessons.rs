@@ -6,7 +6,7 @@ use netsplit_scenarios::lesson::verify;
 use netsplit_scenarios::link::fragment::parse_fragment;
 use netsplit_sim::time::{SimDuration, SimTime};
 
-const EXAMPLE: &str = include_str!("../../../docs/examples/lesson.md");
+const EXAMPLE: &str = include_str!("../../../tests/lessons/same-for-all.md");
 
 fn markdown() -> &'static Markdown {
     MARKDOWN.get().expect("tests have all parts")

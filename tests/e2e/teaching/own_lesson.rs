@@ -47,7 +47,7 @@ async fn a_lab_shows_the_lesson_file_that_lies_beside_its_course_page() {
     tell("lesson-in-a-lab", async |story| {
         let chapter = "<!doctype html><link rel=icon href=data:,><script src=/embed.js></script><netsplit-lab src=week-3.md></netsplit-lab>";
         let host = Host::new().with_folder(&dist()).with_page("/book/", chapter)
-            .with_page("/book/week-3.md", include_str!("../../../docs/examples/lesson.md")).open("localhost");
+            .with_page("/book/week-3.md", include_str!("../../../tests/lessons/same-for-all.md")).open("localhost");
         let page = story.cold().await;
         page.visit(&format!("{host}book/")).await;
         let frame = "document.querySelector('netsplit-lab').shadowRoot?.querySelector('.live iframe')";

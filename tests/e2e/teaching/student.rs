@@ -20,7 +20,7 @@ solution = ["1s crash:n1", "1s crash:n5"]
 ask = "Why?"
 ```
 "#;
-    [include_str!("../../../docs/examples/lesson.md"), more].concat()
+    [include_str!("../../../tests/lessons/same-for-all.md"), more].concat()
 }
 
 pub fn link() -> String {

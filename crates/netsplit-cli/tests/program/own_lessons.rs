@@ -6,7 +6,7 @@ use netsplit_scenarios::link::{Position, share};
 
 use crate::shell::{file_with, netsplit};
 
-const LESSON: &str = include_str!("../../../../docs/examples/lesson.md");
+const LESSON: &str = include_str!("../../../../tests/lessons/same-for-all.md");
 
 /// The link to the solution of a lesson's goal, with the text of that lesson.
 fn solved(text: &str, student: Option<&Student>) -> String {
@@ -114,5 +114,16 @@ fn a_number_that_the_run_does_not_have_is_a_problem_wherever_it_is_written() {
         let called = netsplit(&["check-lesson", &file]);
         let is_listed = |said: &str| said.starts_with(&format!("{file}:{line}: ")) && said.contains(problem);
         assert!(called.code == 3 && called.out.lines().any(is_listed), "{new}, {action}: {called:?}");
+    }
+}
+
+#[test]
+fn the_templates_give_each_student_a_run_and_pass_with_all_of_them() {
+    let in_chapter = include_str!("../../../../lessons/README.md").split("````").nth(1).expect("it has one");
+    for text in [include_str!("../../../../docs/examples/lesson.md"), in_chapter.trim_start_matches("text\n")]
+    {
+        assert!(MARKDOWN.get().expect("it is built in").lesson(text).expect("it parses").lesson.personal);
+        let called = netsplit(&["check-lesson", &file_with("template.md", text)]);
+        assert_eq!(called.code, 0, "{called:?}");
     }
 }

@@ -8,7 +8,7 @@ use netsplit_web::state::msg::Msg;
 
 use crate::lessons::{goal_is_met, learning, opened, settle};
 
-const LESSON: &str = include_str!("../../../../docs/examples/lesson.md");
+const LESSON: &str = include_str!("../../../../tests/lessons/same-for-all.md");
 
 fn with_file(text: &str, query: &str, link: &str) -> Model {
     let mut model = opened("", query, true);

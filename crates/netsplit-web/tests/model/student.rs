@@ -11,7 +11,7 @@ use netsplit_web::state::msg::Msg;
 use crate::lessons::{learning, settle};
 
 /// One prediction, whose second choice is right, and one goal.
-pub const EXAMPLE: &str = include_str!("../../../../docs/examples/lesson.md");
+pub const EXAMPLE: &str = include_str!("../../../../tests/lessons/same-for-all.md");
 
 /// The example, with these questions at its end.
 pub fn asking(questions: &[&str]) -> String {
