@@ -25,7 +25,7 @@ use crate::duration;
 pub use ask::AskArguments;
 pub(crate) use check::ALL;
 pub use check::CheckArguments;
-pub use check_solution::{SolutionArguments, TotalsFormat};
+pub use check_solution::{LessonArguments, SolutionArguments, TotalsFormat};
 pub use export::{ExportArguments, Format};
 pub(crate) use fault::PHASE;
 pub use find::FindArguments;
@@ -72,14 +72,7 @@ pub enum Command {
     },
     /// Check a lesson of your own: its steps, predictions and goals
     #[command(after_long_help = check_solution::LESSON_HELP)]
-    CheckLesson {
-        /// The lesson's Markdown (- for standard input)
-        #[arg(value_name = "FILE")]
-        file: PathBuf,
-        /// If it passes, print only the end of the link for students
-        #[arg(long)]
-        link: bool,
-    },
+    CheckLesson(LessonArguments),
     /// Check whether links meet lesson goals, or grade solutions to an exercise
     #[command(after_long_help = check_solution::HELP)]
     CheckSolution(SolutionArguments),

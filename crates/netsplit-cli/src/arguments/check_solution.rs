@@ -1,4 +1,4 @@
-//! Arguments of `netsplit check-solution`.
+//! Arguments of `netsplit check-solution` and `netsplit check-lesson`.
 
 use std::path::PathBuf;
 
@@ -54,6 +54,20 @@ pub struct SolutionArguments {
     pub assign: Vec<String>,
 }
 
+/// Selects a lesson, and what to print if it passes.
+#[derive(Args, Debug)]
+pub struct LessonArguments {
+    /// The lesson's Markdown (- for standard input)
+    #[arg(value_name = "FILE")]
+    pub file: PathBuf,
+    /// If it passes, print only the end of the link for students
+    #[arg(long)]
+    pub link: bool,
+    /// If it passes, print only the copy for students: its Markdown without the solutions
+    #[arg(long, conflicts_with = "link")]
+    pub for_students: bool,
+}
+
 /// The columns of `--totals`.
 #[derive(Clone, Copy, Debug, ValueEnum)]
 pub enum TotalsFormat {
@@ -80,7 +94,7 @@ merges, and the titles and totals that were skipped. The best attempt at each go
 An answer sheet is checked again: its goals by running their links, its predictions against the lesson.
 
 With --totals, a goal is one point, and the exit code is 0 only if everybody has full marks. Standard error names
-rows that would stop an import and, with --class-list, the students who are missing.
+rows that an import could not assign and, with --class-list, the students who are missing.
 
 With --exercise, only the student's code is taken from a link. It passes if a search finds no failure in the
 exercise's number of runs; otherwise a link to the shrunk failing run is printed.
@@ -105,5 +119,6 @@ Each goal must be met by its solution, and not by the untouched run.
 Examples:
   netsplit check-lesson week-3.md
   netsplit check-lesson week-3.md --link
+  netsplit check-lesson week-3.md --for-students > week-3.txt
 
 Exit codes: 0 the lesson passes, 2 bad usage, 3 it has problems, which are listed with their lines.";

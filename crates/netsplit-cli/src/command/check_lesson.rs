@@ -8,21 +8,23 @@ use netsplit_scenarios::lesson::markdown::MarkdownError;
 use netsplit_scenarios::lesson::own::{self, MARKDOWN, OwnLesson};
 use netsplit_scenarios::lesson::{self, Lesson, verify};
 
+use crate::arguments::LessonArguments;
 use crate::exit::Exit;
 use crate::{diagnostics, source};
 
 pub(super) fn check_lesson(
-    file: &Path,
-    prints_link: bool,
+    arguments: &LessonArguments,
     out: &mut dyn Write,
     err: &mut dyn Write,
 ) -> Result<Exit> {
+    let file = &arguments.file;
     let checked = read(file, verify::problems)?;
     for MarkdownError { line, problem } in checked.iter().flat_map(verify::warnings) {
         writeln!(err, "netsplit: {}:{line}: warning: {}", file.display(), diagnostics::visible(&problem))?;
     }
     match checked {
-        Ok(own) if prints_link => writeln!(out, "{}", own.fragment())?,
+        Ok(own) if arguments.link => writeln!(out, "{}", own.fragment())?,
+        Ok(own) if arguments.for_students => write!(out, "{}", own.for_students())?,
         Ok(OwnLesson { lesson, .. }) => {
             let (steps, predictions, goals) =
                 (lesson.steps.len(), lesson.predictions().count(), lesson.goals().count());
@@ -31,6 +33,11 @@ pub(super) fn check_lesson(
                 "✓ {} passes (steps: {steps}, predictions: {predictions}, goals: {goals})",
                 lesson.name
             )?;
+        }
+        // The problems must not end up in the file that students get.
+        Err(problems) if arguments.for_students => {
+            writeln!(err, "{problems}")?;
+            return Ok(Exit::NotAsExpected);
         }
         Err(problems) => {
             writeln!(out, "{problems}")?;

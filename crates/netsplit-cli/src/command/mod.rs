@@ -44,7 +44,7 @@ pub(crate) fn run(command: Command, out: &mut dyn Write, err: &mut dyn Write) ->
             redirected(arguments.out.as_deref(), out, |out| check::check(&arguments, out, err))
         }
         Command::CheckFigures { files } => check_figures::check_figures(&files, out, err),
-        Command::CheckLesson { file, link } => check_lesson::check_lesson(&file, link, out, err),
+        Command::CheckLesson(arguments) => check_lesson::check_lesson(&arguments, out, err),
         Command::CheckSolution(arguments) => check_solution::check_solution(&arguments, out, err),
         Command::Export(arguments) => {
             redirected(arguments.out.as_deref(), out, |out| export::export(&arguments, out, err))

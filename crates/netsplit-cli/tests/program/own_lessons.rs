@@ -91,6 +91,26 @@ fn a_control_finds_each_students_leader_and_a_formula_gets_a_warning() {
 }
 
 #[test]
+fn the_templates_give_each_student_a_run_and_pass_with_all_of_them() {
+    let in_chapter = include_str!("../../../../lessons/README.md").split("````").nth(1).expect("it has one");
+    for text in [include_str!("../../../../docs/examples/lesson.md"), in_chapter.trim_start_matches("text\n")]
+    {
+        assert!(MARKDOWN.get().expect("it is built in").lesson(text).expect("it parses").lesson.personal);
+        let called = netsplit(&["check-lesson", &file_with("template.md", text)]);
+        assert_eq!(called.code, 0, "{called:?}");
+    }
+}
+
+#[test]
+fn the_copy_for_students_is_the_lesson_without_its_solutions() {
+    let called = netsplit(&["check-lesson", &file_with("with-solutions.md", LESSON), "--for-students"]);
+    assert_eq!((called.code, called.out), (0, LESSON.replace("solution = [\"1s crash:n1\"]\n", "")));
+    let untrue = file_with("unsolved.md", &LESSON.replace("1s crash:n1", "1s crash:n2"));
+    let called = netsplit(&["check-lesson", &untrue, "--for-students"]);
+    assert!(called.code == 3 && called.out.is_empty() && called.err.contains("does not meet"), "{called:?}");
+}
+
+#[test]
 fn a_number_that_the_run_does_not_have_is_a_problem_wherever_it_is_written() {
     let places = [
         ("do:crash:n2", "do:ACTION", 17),
@@ -114,16 +134,5 @@ fn a_number_that_the_run_does_not_have_is_a_problem_wherever_it_is_written() {
         let called = netsplit(&["check-lesson", &file]);
         let is_listed = |said: &str| said.starts_with(&format!("{file}:{line}: ")) && said.contains(problem);
         assert!(called.code == 3 && called.out.lines().any(is_listed), "{new}, {action}: {called:?}");
-    }
-}
-
-#[test]
-fn the_templates_give_each_student_a_run_and_pass_with_all_of_them() {
-    let in_chapter = include_str!("../../../../lessons/README.md").split("````").nth(1).expect("it has one");
-    for text in [include_str!("../../../../docs/examples/lesson.md"), in_chapter.trim_start_matches("text\n")]
-    {
-        assert!(MARKDOWN.get().expect("it is built in").lesson(text).expect("it parses").lesson.personal);
-        let called = netsplit(&["check-lesson", &file_with("template.md", text)]);
-        assert_eq!(called.code, 0, "{called:?}");
     }
 }

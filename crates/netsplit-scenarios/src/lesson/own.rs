@@ -54,7 +54,9 @@ pub struct OwnLesson {
     text: String,
     /// The line of each step's heading.
     headings: Vec<usize>,
-    /// The text without solutions, for links.
+    /// The text without solutions.
+    for_students: String,
+    /// That text as links have it.
     packed: String,
 }
 
@@ -106,7 +108,7 @@ impl Markdown {
         if packed.len() > PACKED_BYTES {
             return Err(too_large());
         }
-        Ok(OwnLesson { packed, ..own })
+        Ok(OwnLesson { for_students, packed, ..own })
     }
 
     /// Reads a text, without packing it.
@@ -124,6 +126,7 @@ impl Markdown {
             shuffles: shuffle == true,
             text: text.to_owned(),
             headings: headings.collect(),
+            for_students: String::new(),
             packed: String::new(),
         })
     }
@@ -133,6 +136,11 @@ impl OwnLesson {
     /// The Markdown.
     pub fn text(&self) -> &str {
         &self.text
+    }
+
+    /// The Markdown without its solutions, which is the copy for students.
+    pub fn for_students(&self) -> &str {
+        &self.for_students
     }
 
     /// The line of a step's heading.

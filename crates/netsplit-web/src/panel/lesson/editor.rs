@@ -137,16 +137,24 @@ fn verdict(draft: &LessonDraft, problems: &[MarkdownError], is_complete: bool) -
 }
 
 fn ways_to_hand_out(app: &AppHandle, draft: &LessonDraft) -> Html {
-    let name = [draft.read.as_ref().map_or("lesson", |own| &own.lesson.name), ".md"].concat();
-    let (app, text) = (app.clone(), draft.text.clone());
+    let name = draft.read.as_ref().map_or("lesson", |own| &own.lesson.name);
+    let download = |words, ending, text: &str| {
+        let (app, file, text) = (app.clone(), [name, ending].concat(), text.to_owned());
+        button(
+            ButtonStyle::Framed,
+            words,
+            Callback::from(move |_| save::text(&app, &file, &text, "text/markdown")),
+        )
+    };
     let copies = |own: Rc<OwnLesson>| {
         Callback::from(move |()| Some(Clip::Text([address::page(), own.fragment().to_string()].concat())))
     };
     html! {
         <div class="lesson-hand-out">
-            { button(ButtonStyle::Framed, say!("Download as a file"), Callback::from(move |_| save::text(&app, &name, &text, "text/markdown"))) }
-            if let Ok(what) = draft.read.clone().map(copies) {
-                <CopyButton words={say!("Copy the link for students")} {what} done={say!("The link was copied.")} />
+            { download(say!("Download as a file"), ".md", &draft.text) }
+            if let Ok(own) = &draft.read {
+                { download(say!("Download for students"), "-for-students.md", own.for_students()) }
+                <CopyButton words={say!("Copy the link for students")} what={copies(Rc::clone(own))} done={say!("The link was copied.")} />
                 { local_link::warning() }
             }
         </div>
