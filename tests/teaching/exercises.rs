@@ -111,7 +111,8 @@ fn all_fifteen_are_shipped_from_easy_to_hard() {
 fn every_reference_solution_passes_and_its_skeleton_fails() {
     sources().par_iter().for_each(|source| {
         if is_full() {
-            let graded = grade(&source.exercise, source.exercise.text_in(&source.solution), 0);
+            let text = source.exercise.text_in(&source.solution);
+            let graded = grade(&source.exercise, text, source.exercise.seed_for(text));
             assert!(graded.has_passed, "{}: {}", source.name, graded.reason);
         }
         let failure = source.failure(&source.solution, FEW_RUNS).map(|failure| failure.sentence);
@@ -142,8 +143,8 @@ fn three_plausible_wrong_solutions_of_each_exercise_fail() {
 /// A language model wrote most of these from the tasks alone. The name of each file begins with its exercise.
 #[test]
 fn whole_wrong_solutions_fail() {
-    // These are easy to miss with the given seed. SCORM packages use seed 1. The other files and seeds take minutes,
-    // and belong to the long tier.
+    // These are easy to miss with the given seed. The other files and seeds take minutes, and belong
+    // to the long tier.
     let always = [
         ("leader-election--vote-twice", 1),
         ("exactly-once--ten-numbers", 1),

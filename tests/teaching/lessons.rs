@@ -49,7 +49,9 @@ fn every_lesson_passes_the_checks_that_a_teachers_own_gets() {
     nothing(complaints(|lesson, found| {
         let mut copy = markdown.lesson(own::source(&lesson.name).expect("it is ours")).expect("it parses");
         assert!(own::is_named_so(&copy.lesson.name) && !own::is_named_so(&lesson.name));
+        assert_ne!(copy.lesson.digest, lesson.digest, "a copy must not grade the sheets of its original");
         copy.lesson.name.clone_from(&lesson.name);
+        copy.lesson.digest.clone_from(&lesson.digest);
         assert_eq!(copy.lesson, *lesson);
         assert!(lesson.goals().all(|(_, goal)| goal.solution.is_some()), "{}", lesson.name);
         found.extend(verify::problems(&copy).iter().map(ToString::to_string));

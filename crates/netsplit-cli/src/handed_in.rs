@@ -24,7 +24,7 @@ pub(crate) fn all(arguments: &SolutionArguments, err: &mut dyn Write) -> Result<
         ));
     }
     for file in &arguments.file {
-        let name = file.file_name().unwrap_or_default().to_string_lossy().into_owned();
+        let name = name_of(file);
         let paper = match read(file, arguments, err) {
             // One student's PDF must not keep the others from their marks.
             Err(error)
@@ -39,6 +39,11 @@ pub(crate) fn all(arguments: &SolutionArguments, err: &mut dyn Write) -> Result<
         papers.push((name, paper));
     }
     Ok(papers)
+}
+
+/// What a file is called in the marks.
+pub(crate) fn name_of(file: &Path) -> String {
+    file.file_name().unwrap_or_default().to_string_lossy().into_owned()
 }
 
 /// A link on the command line.

@@ -6,10 +6,11 @@ use std::path::Path;
 use anyhow::{Context, Result, bail};
 use netsplit_grading::class::{self, Unmatched};
 use netsplit_grading::class_list::{ClassList, Origin};
-use netsplit_grading::handed_in::{self, Corrections, Submission};
+use netsplit_grading::handed_in::{self, Corrections, Paper, Submission};
+use netsplit_grading::identical;
 
 use crate::arguments::SolutionArguments;
-use crate::diagnostics::visible;
+use crate::diagnostics::{remarks, visible};
 use crate::source;
 
 /// Says in `err` how the list was read, who is missing, and which work needs `--assign`. Returns the students
@@ -19,7 +20,7 @@ pub(crate) fn students(
     err: &mut dyn Write,
 ) -> Result<(Vec<Submission>, bool)> {
     let papers = crate::handed_in::all(arguments, err)?;
-    let files = Vec::from_iter(papers.iter().map(|(file, paper)| (file.as_str(), paper)));
+    let files = by_name(&papers);
     let Some(path) = &arguments.class_list else { return Ok((class::roll(&files, None).students, false)) };
     let mut list = read(path).with_context(|| format!("--class-list {}", path.display()))?;
     let unmatched = class::roll(&files, Some(&list)).unmatched;
@@ -40,6 +41,15 @@ pub(crate) fn students(
         writeln!(err, "netsplit: nothing from {}", visible(&list.members[member].name))?;
     }
     Ok((roll.students, !roll.missing.is_empty()))
+}
+
+/// Says in `err` who has handed in the same work as another.
+pub(crate) fn tell_equal_work(papers: &[(String, Paper)], err: &mut dyn Write) -> Result<()> {
+    remarks(&identical::warnings(&class::roll(&by_name(papers), None).students), err)
+}
+
+fn by_name(papers: &[(String, Paper)]) -> Vec<(&str, &Paper)> {
+    papers.iter().map(|(file, paper)| (file.as_str(), paper)).collect()
 }
 
 fn read(path: &Path) -> Result<ClassList> {

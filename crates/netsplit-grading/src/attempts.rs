@@ -6,22 +6,38 @@ use netsplit_scenarios::link;
 
 use crate::handed_in::{Submission, fragment_of};
 
-/// The grade of the first attempt that passes, or else of the last, with its link or the name of its file.
-pub async fn best<'a>(exercise: &Exercise, student: &'a Submission, seed: u64) -> (Grade, &'a str) {
+/// An attempt with its grade.
+pub struct Attempt<'a> {
+    /// The verdict.
+    pub grade: Grade,
+    /// Its link, or the name of its file.
+    pub origin: &'a str,
+    /// The seed of its search; `None` if there was no code to grade.
+    pub seed: Option<u64>,
+}
+
+/// The first attempt that passes, or else the last. Unless the teacher gives a seed, each has [its
+/// own](Exercise::seed_for).
+pub async fn best<'a>(exercise: &Exercise, student: &'a Submission, seed: Option<u64>) -> Attempt<'a> {
     if let Some(script) = &student.script {
-        return (grade_with_pauses(exercise, exercise.text_in(script), seed).await, &student.name);
+        return graded(exercise, exercise.text_in(script), &student.name, seed).await;
     }
-    let mut best = (Grade::refused(&student.why_missing()), "");
+    let mut best = Attempt { grade: Grade::refused(&student.why_missing()), origin: "", seed };
     for link in &student.links {
         best = match fragment_of(link).map_err(ExerciseError::from).and_then(|it| exercise.text_in_link(it)) {
-            Ok(text) => (grade_with_pauses(exercise, &text, seed).await, link),
-            Err(error) => (Grade::refused(&error), link),
+            Ok(text) => graded(exercise, &text, link, seed).await,
+            Err(error) => Attempt { grade: Grade::refused(&error), origin: link, seed },
         };
-        if best.0.has_passed {
+        if best.grade.has_passed {
             break;
         }
     }
     best
+}
+
+async fn graded<'a>(exercise: &Exercise, text: &str, origin: &'a str, seed: Option<u64>) -> Attempt<'a> {
+    let seed = seed.unwrap_or_else(|| exercise.seed_for(text));
+    Attempt { grade: grade_with_pauses(exercise, text, seed).await, origin, seed: Some(seed) }
 }
 
 /// The fragment of the moment at which a solution fails.

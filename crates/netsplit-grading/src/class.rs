@@ -185,7 +185,7 @@ pub fn usual_exercise(students: &[Submission]) -> Option<Exercise> {
     Exercise::in_items(&[("exercise".to_owned(), Some(usual?))])?.ok()
 }
 
-fn most_common(names: impl Iterator<Item = String>) -> Option<String> {
+pub(crate) fn most_common(names: impl Iterator<Item = String>) -> Option<String> {
     counted(names).into_iter().max_by_key(|(_, count)| *count).map(|(name, _)| name)
 }
 

@@ -42,25 +42,38 @@ impl Gradebook {
         }
     }
 
-    /// Writes the row of a student.
+    /// Writes the row of a student. A platform gets no row for work that has no mark, or no certain owner: Canvas
+    /// would give the points to the first student of that name.
     pub fn write_row(self, assignment: &Assignment, total: &Total, out: &mut dyn Write) -> io::Result<()> {
         let Total { name, known_as: ids, .. } = total;
-        let [points, most, predictions] =
-            [total.points, assignment.most_points(), assignment.predictions()].map(|it| it.to_string());
-        let right = total.right_predictions.map(|it| it.to_string()).unwrap_or_default();
-        match self {
-            Self::Plain => write(
-                &[name, &ids.id, &ids.mail, &points, &most, &right, &predictions, &total.notes.join(". ")],
-                out,
-            ),
-            // An id could give these points to the wrong student.
-            Self::Canvas if total.is_unidentified => write(&[name, "", "", "", "", &points], out),
-            Self::Canvas => write(&[name, &ids.canvas, &ids.id, &ids.mail, "", &points], out),
-            Self::Moodle(key) => {
-                let percent = 100.0 * total.points as f64 / assignment.most_points() as f64;
-                let user = key.value(ids).filter(|_| !total.is_unidentified);
-                user.map_or(Ok(()), |user| write(&[user, name, &format!("{percent:.2}")], out))
+        match (self, total.points.filter(|_| !total.is_unidentified)) {
+            (Self::Plain, _) => {
+                let (most, predictions) = (assignment.most_points(), assignment.predictions());
+                let [points, most, right, predictions] =
+                    [total.points, Some(most), total.right_predictions, Some(predictions)]
+                        .map(|count| count.map(|it| it.to_string()).unwrap_or_default());
+                write(
+                    &[
+                        name,
+                        &ids.id,
+                        &ids.mail,
+                        &points,
+                        &most,
+                        &right,
+                        &predictions,
+                        &total.notes.join(". "),
+                    ],
+                    out,
+                )
             }
+            (Self::Canvas, Some(points)) => {
+                write(&[name, &ids.canvas, &ids.id, &ids.mail, "", &points.to_string()], out)
+            }
+            (Self::Moodle(key), Some(points)) => {
+                let percent = 100.0 * points as f64 / assignment.most_points() as f64;
+                key.value(ids).map_or(Ok(()), |user| write(&[user, name, &format!("{percent:.2}")], out))
+            }
+            (Self::Canvas | Self::Moodle(_), None) => Ok(()),
         }
     }
 }

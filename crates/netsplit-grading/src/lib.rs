@@ -5,6 +5,8 @@
 //! | reading exports, lists and answer sheets | [`handed_in`] |
 //! | the students of several files, and what they worked on | [`class`] |
 //! | matching them with the platform's list | [`class_list`] |
+//! | work that students have in common | [`identical`] |
+//! | the version of a lesson that they worked on | [`version`] |
 //! | the marks for a lesson | [`marks`], [`predictions`] |
 //! | the grade for an exercise | [`attempts`] |
 //! | one student's points | [`total`] |
@@ -20,10 +22,11 @@ pub mod class;
 pub mod class_list;
 pub mod gradebook;
 pub mod handed_in;
-mod identical;
+pub mod identical;
 mod list_columns;
 pub mod marks;
 pub mod predictions;
 pub mod row;
 pub mod total;
 pub mod user_key;
+pub mod version;

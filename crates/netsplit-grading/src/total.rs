@@ -7,17 +7,18 @@ use netsplit_scenarios::lesson::solution::CheckRequest;
 use netsplit_scenarios::lesson::student::Student;
 use netsplit_words::say;
 
-use crate::attempts;
+use crate::attempts::{self, Attempt};
 use crate::handed_in::{Ids, Submission, fragment_of};
 use crate::marks::{self, Mark};
 use crate::predictions::AnswerKey;
+use crate::version;
 
 /// The teacher's copy of what is graded.
 pub enum Assignment {
     /// A lesson.
     Lesson(Box<AnswerKey>),
-    /// An exercise, with the seed of its search.
-    Exercise(Box<Exercise>, u64),
+    /// An exercise, with the seed of its searches if the teacher has given one.
+    Exercise(Box<Exercise>, Option<u64>),
 }
 
 /// A row of the gradebook.
@@ -29,8 +30,8 @@ pub struct Total {
     pub known_as: Ids,
     /// Set if it is unclear who this is.
     pub(crate) is_unidentified: bool,
-    /// At most [`Assignment::most_points`].
-    pub points: usize,
+    /// At most [`Assignment::most_points`]; `None` if the work belongs to another version of the lesson.
+    pub points: Option<usize>,
     /// The number of correct predictions; `None` if none were handed in.
     pub right_predictions: Option<usize>,
     /// The runs behind the points.
@@ -75,12 +76,23 @@ impl Assignment {
         }
     }
 
+    /// Names the students whose work belongs to another version, if there are any.
+    pub fn warning(&self, students: &[Submission]) -> Option<String> {
+        match self {
+            Self::Lesson(key) => version::warning(students, &key.lesson),
+            Self::Exercise(..) => None,
+        }
+    }
+
     /// Grades a student. Whatever is wrong with the submission becomes a note.
     pub async fn total(&self, student: &Submission) -> Total {
-        let (name, known_as, notes) =
-            (student.shown_name().to_owned(), student.known_as.clone(), student.doubts.clone());
-        let mut total =
-            Total { name, known_as, is_unidentified: student.is_unidentified, notes, ..Total::default() };
+        let mut total = Total {
+            name: student.shown_name().to_owned(),
+            known_as: student.known_as.clone(),
+            is_unidentified: student.is_unidentified,
+            notes: [&student.doubts[..], &student.likenesses].concat(),
+            ..Total::default()
+        };
         match self {
             Self::Lesson(key) => total.add_lesson(key, student).await,
             Self::Exercise(exercise, seed) => total.add_exercise(exercise, *seed, student).await,
@@ -92,10 +104,14 @@ impl Assignment {
 
 impl Total {
     async fn add_lesson(&mut self, key: &AnswerKey, student: &Submission) {
+        let lesson = &key.lesson;
+        if let Some(refusal) = version::refusal(student, lesson) {
+            return self.notes.push(refusal);
+        }
         if !student.has_answers() {
+            self.points = Some(0);
             return self.notes.push(student.why_missing());
         }
-        let lesson = &key.lesson;
         let other = student.lesson().filter(|name| *name != lesson.name);
         self.notes.extend(other.iter().map(|name| say!("this work names another lesson, {name}", name)));
         if student.ticked_goals > student.links.len() {
@@ -117,12 +133,13 @@ impl Total {
         let (met, made) =
             (best.iter().filter(|mark| mark.counts()).count(), self.add_predictions(key, student).await);
         // Without goals and predictions, any work on the lesson earns the point, but not work on another.
-        self.points = if met + made == 0 && student.lesson().as_ref() != Some(&lesson.name) {
+        let points = if met + made == 0 && student.lesson().as_ref() != Some(&lesson.name) {
             0
         } else {
             lesson.points(met, made)
         };
-        if self.points > 0 && met + made == 0 {
+        self.points = Some(points);
+        if points > 0 && met + made == 0 {
             self.notes
                 .push(say!("the point is only for handing in; written answers may be blank").to_owned());
         }
@@ -175,9 +192,9 @@ impl Total {
         made
     }
 
-    async fn add_exercise(&mut self, exercise: &Exercise, seed: u64, student: &Submission) {
-        let (grade, origin) = attempts::best(exercise, student, seed).await;
-        self.points = grade.has_passed.into();
+    async fn add_exercise(&mut self, exercise: &Exercise, seed: Option<u64>, student: &Submission) {
+        let Attempt { grade, origin, .. } = attempts::best(exercise, student, seed).await;
+        self.points = Some(grade.has_passed.into());
         if !student.links.is_empty() {
             self.add_run(say!("solution"), grade.has_passed, origin);
         }

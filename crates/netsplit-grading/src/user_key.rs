@@ -48,19 +48,24 @@ impl UserKey {
         }
     }
 
-    /// Names the students whose rows would stop an import, if there are any.
-    pub fn warning(self, students: &[Submission]) -> Option<String> {
-        let unknown = students.iter().filter(|it| it.is_unidentified || self.value(&it.known_as).is_none());
-        let names = Vec::from_iter(unknown.map(|it| format!("“{}”", it.shown_name()))).join(", ");
-        let reason = match self {
-            _ if names.is_empty() => return None,
-            _ if students.iter().any(|it| it.is_unidentified) => {
-                say!("it is unclear who these are: {names}", names)
-            }
-            Self::Mail => say!("these have no email address: {names}", names),
-            Self::Number | Self::Account => say!("these have no id like the others: {names}", names),
-        };
-        Some(say!("{reason}. They could stop an import, so the file for Moodle leaves them out", reason))
+    /// Names the students whom a file for a platform leaves out, because it could not assign their rows.
+    pub fn warnings(self, students: &[Submission]) -> Vec<String> {
+        let unclear =
+            Submission::quoted_names(students.iter().filter(|it| it.is_unidentified)).map(|names| {
+                say!(
+                    "it is unclear who these are: {names}. The files for Moodle and Canvas leave them out",
+                    names
+                )
+            });
+        let lacks_key = |it: &&Submission| !it.is_unidentified && self.value(&it.known_as).is_none();
+        let without_key = Submission::quoted_names(students.iter().filter(lacks_key)).map(|names| {
+            let reason = match self {
+                Self::Mail => say!("these have no email address: {names}", names),
+                Self::Number | Self::Account => say!("these have no id like the others: {names}", names),
+            };
+            say!("{reason}. They could stop an import, so the file for Moodle leaves them out", reason)
+        });
+        unclear.into_iter().chain(without_key).collect()
     }
 }
 

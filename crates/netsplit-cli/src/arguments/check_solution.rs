@@ -35,7 +35,7 @@ pub struct SolutionArguments {
     /// Grade scripts against your own copy of an exercise: its file, its link, or the name of one in the gallery
     #[arg(long, value_name = "EXERCISE", conflicts_with_all = ["lesson", "goal"])]
     pub exercise: Option<String>,
-    /// The seed of the search that grades an exercise [default: random]
+    /// The seed of the search that grades an exercise [default: follows from the exercise and each solution]
     #[arg(long, value_name = "N", requires = "exercise")]
     pub seed: Option<u64>,
     /// Print CSV, with one row per link and goal
@@ -91,7 +91,8 @@ answer. Every student is listed once, by the name or id in their row; if there i
 Rows are merged only if nothing that identifies a student differs. Standard error lists the columns used, the
 merges, and the titles and totals that were skipped. The best attempt at each goal counts.
 
-An answer sheet is checked again: its goals by running their links, its predictions against the lesson.
+An answer sheet is checked again: its goals by running their links, its predictions against the lesson. A sheet
+that was made from another version of the lesson gets no marks. Standard error names students with equal work.
 
 With --totals, a goal is one point, and the exit code is 0 only if everybody has full marks. Standard error names
 rows that an import could not assign and, with --class-list, the students who are missing.

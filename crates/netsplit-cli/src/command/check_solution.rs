@@ -5,10 +5,10 @@ use std::io::{self, Write};
 use std::path::Path;
 
 use anyhow::Result;
-use netsplit_grading::handed_in::{Predicted, Sheet, Submission};
+use netsplit_grading::handed_in::{Paper, Predicted, Sheet, Submission};
 use netsplit_grading::marks::{self, Mark};
 use netsplit_grading::predictions::AnswerKey;
-use netsplit_grading::row;
+use netsplit_grading::{row, version};
 use netsplit_scenarios::lesson::solution::{CheckRequest, Checked, Report};
 use netsplit_scenarios::lesson::student::Student;
 use netsplit_scenarios::lesson::{Lesson, find};
@@ -20,7 +20,7 @@ use super::grade::grade_class;
 use super::totals::totals;
 use crate::arguments::SolutionArguments;
 use crate::exit::Exit;
-use crate::handed_in;
+use crate::{handed_in, roll};
 
 pub(super) fn check_solution(
     arguments: &SolutionArguments,
@@ -54,21 +54,29 @@ pub(super) fn check_solution(
         remark(&typed, err)?;
         exit = exit.with(tell(arguments, &typed, &marks, out)?);
     }
+    let mut papers = Vec::new();
     for file in &arguments.file {
-        exit = exit.with(file_of_answers(arguments, own, file, out, err)?);
+        let paper = handed_in::read(file, arguments, err)?;
+        exit = exit.with(file_of_answers(arguments, own, (file, &paper), out, err)?);
+        papers.push((handed_in::name_of(file), paper));
     }
+    roll::tell_equal_work(&papers, err)?;
     Ok(exit)
 }
 
 fn file_of_answers(
     arguments: &SolutionArguments,
     own: Option<&Lesson>,
-    file: &Path,
+    (file, paper): (&Path, &Paper),
     out: &mut dyn Write,
     err: &mut dyn Write,
 ) -> Result<Exit> {
     let mut exit = Exit::Fine;
-    for student in &handed_in::read(file, arguments, err)?.students {
+    for student in &paper.students {
+        if let Some(refusal) = refusal(arguments, own, student) {
+            exit = exit.with(tell_unmarked(arguments, &student.name, "", &refusal, out)?);
+            continue;
+        }
         remark(student, err)?;
         let marks = marks_of(arguments, own, student);
         // A lesson may have only predictions.
@@ -93,6 +101,13 @@ fn file_of_answers(
         }
     }
     Ok(exit)
+}
+
+/// Why a sheet is not graded against the lesson that was given, or else against the one of ours that it names.
+fn refusal(arguments: &SolutionArguments, own: Option<&Lesson>, student: &Submission) -> Option<String> {
+    // A lesson that cannot be found is reported with the marks.
+    let ours = || find(&arguments.lesson.clone().or_else(|| student.lesson())?).ok()?.lesson().ok();
+    version::refusal(student, &own.cloned().or_else(ours)?)
 }
 
 fn marks_of(arguments: &SolutionArguments, own: Option<&Lesson>, student: &Submission) -> Vec<Mark> {
@@ -145,8 +160,7 @@ fn tell(
 ) -> io::Result<Exit> {
     let name = arguments.student.as_deref().unwrap_or(&student.name);
     if marks.is_empty() {
-        tell_missing(arguments, name, &student.why_missing(), out)?;
-        return Ok(Exit::NotAsExpected);
+        return tell_unmarked(arguments, name, "no", &student.why_missing(), out);
     }
     for mark in marks {
         match (&mark.result, arguments.csv) {
@@ -161,17 +175,19 @@ fn tell(
     Ok(if marks.iter().all(Mark::counts) { Exit::Fine } else { Exit::NotAsExpected })
 }
 
-/// Lists a student in the marks even if there is no link.
-fn tell_missing(
+/// Lists a student for whom no goal was checked. `met` is the cell of that column.
+fn tell_unmarked(
     arguments: &SolutionArguments,
     name: &str,
+    met: &str,
     problem: &str,
     out: &mut dyn Write,
-) -> io::Result<()> {
+) -> io::Result<Exit> {
     match arguments.csv {
-        true => row::write(&[name, "", "", "no", "", "", "", problem, ""], out),
-        false => writeln!(out, "✗ {}{problem}", before(name)),
+        true => row::write(&[name, "", "", met, "", "", "", problem, ""], out)?,
+        false => writeln!(out, "✗ {}{problem}", before(name))?,
     }
+    Ok(Exit::NotAsExpected)
 }
 
 pub(super) fn before(name: &str) -> String {

@@ -1,13 +1,13 @@
 //! `netsplit check-solution --exercise`: grades scripts against the teacher's copy of an exercise.
 
-use std::hash::{BuildHasher, RandomState};
 use std::io::{self, Write};
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
 use netsplit_explore::grade::Grade;
+use netsplit_grading::attempts::{self, Attempt};
 use netsplit_grading::handed_in::fragment_of;
-use netsplit_grading::{attempts, row};
+use netsplit_grading::row;
 use netsplit_scenarios::document::json;
 use netsplit_scenarios::document::limits;
 use netsplit_scenarios::exercise::{Exercise, shipped};
@@ -18,7 +18,7 @@ use super::check_solution::before;
 use crate::arguments::SolutionArguments;
 use crate::driver::drive;
 use crate::exit::Exit;
-use crate::{diagnostics, handed_in, source, story};
+use crate::{diagnostics, handed_in, roll, source, story};
 
 const COLUMNS: [&str; 8] = ["student", "exercise", "passed", "runs", "seed", "reason", "failing_run", "link"];
 
@@ -30,29 +30,30 @@ pub(super) fn grade_class(
 ) -> Result<Exit> {
     let (exercise, page) = teachers_copy(what).context("--exercise")?;
     diagnostics::remarks(&exercise.warnings(), err)?;
-    let students =
-        Vec::from_iter(handed_in::all(arguments, err)?.into_iter().flat_map(|(_, paper)| paper.students));
-    let seed = seed(arguments);
+    let papers = handed_in::all(arguments, err)?;
+    roll::tell_equal_work(&papers, err)?;
+    let students = Vec::from_iter(papers.into_iter().flat_map(|(_, paper)| paper.students));
     if arguments.csv {
         row::write(&COLUMNS, out)?;
     } else {
-        writeln!(out, "{}: grading with --seed {seed}", one_line(exercise.title()))?;
+        writeln!(out, "{}: {}", one_line(exercise.title()), announcement(arguments.seed))?;
     }
     let graded = |index| {
-        let (grade, origin) = finish(attempts::best(&exercise, &students[index as usize], seed));
-        let story = grade.failure.as_ref().filter(|_| !arguments.csv).map(story::of).transpose();
-        (grade, origin, story)
+        let attempt = finish(attempts::best(&exercise, &students[index as usize], arguments.seed));
+        let story = attempt.grade.failure.as_ref().filter(|_| !arguments.csv).map(story::of).transpose();
+        (attempt, story)
     };
     drive(0..students.len() as u64, graded, |grades| {
         let mut exit = Exit::Fine;
-        for (student, (grade, origin, story)) in students.iter().zip(grades) {
+        for (student, (Attempt { grade, origin, seed }, story)) in students.iter().zip(grades) {
             let name = arguments.student.as_deref().unwrap_or(&student.name);
             // A student's link cannot choose the address.
             let failing_run =
                 attempts::failing_run(&grade).map(|it| format!("{page}{it}")).unwrap_or_default();
             if arguments.csv {
                 let passed = if grade.has_passed { "yes" } else { "no" };
-                let (runs, seed) = (grade.runs.to_string(), seed.to_string());
+                let runs = grade.runs.to_string();
+                let seed = seed.map(|seed| seed.to_string()).unwrap_or_default();
                 row::write(
                     &[name, exercise.title(), passed, &runs, &seed, &grade.reason, &failing_run, origin],
                     out,
@@ -71,9 +72,12 @@ pub(super) fn grade_class(
     })
 }
 
-pub(super) fn seed(arguments: &SolutionArguments) -> u64 {
-    // The standard library seeds each `RandomState` from the operating system.
-    arguments.seed.unwrap_or_else(|| RandomState::new().hash_one(()) % 1_000_000_000_000)
+/// Says where the seeds of the searches come from.
+pub(super) fn announcement(seed: Option<u64>) -> String {
+    match seed {
+        Some(seed) => format!("grading with --seed {seed}"),
+        None => "grading each solution with the seed that follows from its code".to_owned(),
+    }
 }
 
 /// The exercise, and the address of the page if it is given as a link.

@@ -8,7 +8,7 @@ use netsplit_grading::handed_in::Submission;
 use netsplit_grading::predictions::AnswerKey;
 use netsplit_grading::total::Assignment;
 use netsplit_grading::user_key::UserKey;
-use netsplit_grading::{answers, class};
+use netsplit_grading::{answers, class, identical};
 use netsplit_scenarios::lesson::find;
 use netsplit_scenarios::pausing::finish;
 
@@ -26,6 +26,7 @@ pub(super) fn totals(
 ) -> Result<Exit> {
     let (students, is_anybody_missing) = roll::students(arguments, err)?;
     let (assignment, key) = (assignment(arguments, &students)?, UserKey::of(&students));
+    diagnostics::remarks(&identical::warnings(&students), err)?;
     let gradebook = match format {
         TotalsFormat::Plain => Gradebook::Plain,
         TotalsFormat::Canvas => Gradebook::Canvas,
@@ -35,14 +36,13 @@ pub(super) fn totals(
             return Ok(Exit::Fine);
         }
     };
-    if let Some(warning) = key.warning(&students) {
-        writeln!(err, "netsplit: {}", diagnostics::visible(&warning))?;
-    }
+    diagnostics::remarks(&key.warnings(&students), err)?;
+    diagnostics::remarks(assignment.warning(&students).as_slice(), err)?;
     match &assignment {
         Assignment::Lesson(key) => writeln!(err, "netsplit: grading the lesson {}", key.lesson.name)?,
         Assignment::Exercise(exercise, seed) => {
             diagnostics::remarks(&exercise.warnings(), err)?;
-            writeln!(err, "netsplit: grading with --seed {seed}")?;
+            writeln!(err, "netsplit: {}", grade::announcement(*seed))?;
         }
     }
     gradebook.write_header(&assignment, out)?;
@@ -51,7 +51,7 @@ pub(super) fn totals(
         let mut exit = if is_anybody_missing { Exit::NotAsExpected } else { Exit::Fine };
         for total in totals {
             gradebook.write_row(&assignment, &total, out)?;
-            if total.points < assignment.most_points() {
+            if total.points != Some(assignment.most_points()) {
                 exit = Exit::NotAsExpected;
             }
         }
@@ -62,7 +62,7 @@ pub(super) fn totals(
 fn assignment(arguments: &SolutionArguments, students: &[Submission]) -> Result<Assignment> {
     if let Some(what) = &arguments.exercise {
         let (exercise, _) = grade::teachers_copy(what).context("--exercise")?;
-        return Ok(Assignment::Exercise(Box::new(exercise), grade::seed(arguments)));
+        return Ok(Assignment::Exercise(Box::new(exercise), arguments.seed));
     }
     let lesson = match arguments.lesson.as_deref().map(check_lesson::teachers_copy).transpose()?.flatten() {
         Some(own) => own,

@@ -26,16 +26,66 @@ fn grade(exercise: &str, words: &[&str]) -> Called {
     netsplit(&[&["check-solution", "--exercise", exercise], words].concat())
 }
 
+/// The cells of the one row of marks.
+fn row(exercise: &str, words: &[&str]) -> Vec<String> {
+    let called = grade(exercise, &[words, &["--csv"]].concat());
+    let mut rows = csv::Reader::from_reader(called.out.as_bytes()).into_records();
+    rows.next().expect("it has a row").expect("it is a table").iter().map(str::to_owned).collect()
+}
+
 #[test]
-fn a_correct_script_passes_under_a_fresh_seed_that_can_be_given_again() {
+fn the_seed_follows_from_the_exercise_and_the_tokens_of_the_solution() {
+    let idle = "fn start() { this.knows = me == 1; }";
+    let spread = file_with("seeded.json", &exercise(10).to_json());
+    let seed = |exercise: &str, code: &str| row(exercise, &[&file_with("seeded.rhai", code)]).remove(4);
+    let own = seed(&spread, idle);
+    assert_eq!(own, exercise(10).seed_for(idle).to_string(), "the page asks for this one");
+    assert_eq!(seed(&spread, "// Mine.\r\nfn start()\r\n{ /* so */ this.knows=me==1; }\r\n"), own);
+    let reworded = exercise(10).to_json().replace("although messages may be lost", "come what may");
+    assert_eq!(seed(&file_with("reworded.json", &reworded), idle), own);
+    assert_eq!(row(&exercise(10).fragment().to_string(), &[&link(idle)])[4], own);
+    assert_ne!(seed(&spread, &idle.replace("me == 1", "1 == me")), own);
+    assert_ne!(seed(&file_with("stricter.json", &exercise(11).to_json()), idle), own);
+    assert_eq!(row(&spread, &[&link(idle), "--seed", "7"])[4], "7");
+}
+
+#[test]
+fn a_correct_script_passes_with_the_same_words_each_time() {
     let (exercise, script) =
         (file_with("spread.json", &exercise(10).to_json()), file_with("ada.rhai", SOLUTION));
     let (first, second) = (grade(&exercise, &[&script]), grade(&exercise, &[&script]));
     assert_eq!((first.code, &*first.err), (0, ""), "{first:?}");
     assert!(first.out.contains("ada.rhai: passes: Nothing found in 10 runs"), "{first:?}");
-    assert_ne!(first.out, second.out);
-    let seed = first.out.lines().next().and_then(|line| line.split_once("--seed ")).expect("it is printed").1;
-    assert_eq!(grade(&exercise, &[&script, "--seed", seed]).out, first.out);
+    assert!(first.out.contains("Nothing found in 5 runs with an outage of up to an hour"), "{first:?}");
+    assert_eq!(first.out, second.out);
+}
+
+#[test]
+fn equal_code_under_two_names_is_named_in_every_output() {
+    let idle = SOLUTION.replace("every(500, \"tell\");", "");
+    let exercise = file_with("copied.json", &exercise(10).to_json());
+    let class = [
+        ("Ada", &idle),
+        ("Ben", &format!("// By Ben.\n{idle}")),
+        ("Cem", &idle.replace("me == 1", "me < 2")),
+    ];
+    let class =
+        file_with("copied.txt", &class.map(|(name, code)| format!("{name}: {}\n", link(code))).concat());
+    for output in [&[][..], &["--csv"], &["--totals=canvas"]] {
+        let called = grade(&exercise, &[&["--file", &class], output].concat());
+        assert!(called.err.contains("“Ada” has the same code as Ben;"), "{called:?}");
+        assert!(!called.err.contains("“Cem” has"), "{called:?}");
+    }
+}
+
+#[test]
+fn a_function_that_returns_no_stamp_is_named() {
+    let code = "const ON_DISK = [\"clock\"]; fn first_boot() { this.clock = 0; }
+        fn local_event() { this.clock += 1; }
+        fn send_event() { this.clock += 1; }
+        fn receive_event(stamp) { this.clock = max(this.clock, stamp) + 1; }";
+    let called = grade("lamports-clock", &[&file_with("no-stamp.rhai", code)]);
+    assert!(called.out.contains("send_event returned nothing"), "{called:?}");
 }
 
 #[test]
@@ -82,14 +132,4 @@ fn what_is_not_an_exercise_is_a_usage_error() {
         let called = grade(what, &[&link(SOLUTION)]);
         assert!(called.code == 2 && called.err.contains(reason), "{called:?}");
     }
-}
-
-#[test]
-fn a_function_that_returns_no_stamp_is_named() {
-    let code = "const ON_DISK = [\"clock\"]; fn first_boot() { this.clock = 0; }
-        fn local_event() { this.clock += 1; }
-        fn send_event() { this.clock += 1; }
-        fn receive_event(stamp) { this.clock = max(this.clock, stamp) + 1; }";
-    let called = grade("lamports-clock", &[&file_with("no-stamp.rhai", code)]);
-    assert!(called.out.contains("send_event returned nothing"), "{called:?}");
 }

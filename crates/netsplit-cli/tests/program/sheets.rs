@@ -1,5 +1,6 @@
 //! Answer sheets as they reach a teacher, from the file to the gradebook.
 
+use netsplit_scenarios::lesson::own::MARKDOWN;
 use proptest::prelude::{ProptestConfig, any, prop, proptest};
 
 use crate::shell::{Called, file_with, netsplit};
@@ -238,10 +239,65 @@ fn a_sheet_that_names_two_students_is_not_imported_for_either() {
     let called = grade(&[("two.md", &sheet), ("one.md", &signed("di@example.org"))], &["--totals=moodle"]);
     assert_eq!(Vec::from_iter(rows(&called).iter().map(|row| &*row[0])), ["di@example.org"]);
     assert!(called.err.contains("unclear who these are: “bob@example.org”"), "{called:?}");
-    assert_eq!(
-        rows(&grade(&[("two.md", &sheet)], &["--totals=canvas"]))[1][..4],
-        ["bob@example.org", "", "", ""]
-    );
+}
+
+#[test]
+fn canvas_gets_no_row_for_work_that_could_be_either_of_two_students() {
+    let list = format!("--class-list={}", file_with("namesakes.csv", CLASS));
+    let called = grade(&[("wei.md", &signed("Wei Wang")), ("ng.md", SHEET)], &["--totals=canvas", &list]);
+    assert_eq!(Vec::from_iter(rows(&called).iter().map(|row| &*row[0])), ["Points Possible", "Di Ng"]);
+    assert!(called.err.contains("“Wei Wang”. The files for Moodle and Canvas leave them out"), "{called:?}");
+}
+
+#[test]
+fn equal_work_under_two_names_is_named_in_every_output() {
+    let files = [("first.md", &*signed("Ada")), ("second.md", &signed("Ben"))];
+    for output in
+        ["--totals", "--totals=canvas", "--totals=moodle", "--totals=answers", "--csv", "--goal=election"]
+    {
+        let called = grade(&files, &[output]);
+        assert!(called.err.contains("“Ben” has the same runs as Ada;"), "{output}: {called:?}");
+    }
+}
+
+#[test]
+fn a_lesson_among_the_sheets_is_no_list_of_students() {
+    let lesson = include_str!("../../../../lessons/first-cut.md");
+    let rows = rows(&grade(&[("among.md", lesson), ("beside.md", SHEET)], &["--totals"]));
+    assert!(rows.len() == 2 && rows[0][7].starts_with("this is a lesson"), "{rows:?}");
+}
+
+/// The sheet as if it had been made from the lesson with this digest.
+fn made_from(digest: &str) -> String {
+    SHEET.replace("## Three down", &format!("`lesson-digest={digest}`\n\n## Three down"))
+}
+
+#[test]
+fn a_sheet_of_another_version_gets_no_marks_however_it_was_handled() {
+    let sheet = made_from("0badcafe");
+    let viewed = sheet.replace('`', "");
+    let in_quiz = format!("Name,Response 1\nDi Ng,\"{sheet}\"\n");
+    let handled = HANDLING.iter().map(|handle| handle(&sheet)).chain([as_html(&sheet), viewed, in_quiz]);
+    for text in handled {
+        let row = rows(&grade(&[("versioned.txt", &text)], &["--totals"])).remove(0);
+        assert!(row[3].is_empty() && row[7].contains("made from version 0badcafe"), "{row:?}");
+    }
+    let file = [("versioned.md", &*sheet.replace("Di Ng", "di@example.org"))];
+    for output in ["--totals=canvas", "--totals=moodle"] {
+        let called = grade(&file, &[output]);
+        assert!(called.code == 3 && !called.out.contains("di@"), "{called:?}");
+        assert!(called.err.contains("get no marks: “di@example.org”"), "{called:?}");
+    }
+    let called = grade(&file, &[]);
+    assert!(called.code == 3 && called.out.starts_with("✗ di@example.org: not graded"), "{called:?}");
+    assert_eq!(called.out.lines().count(), 1, "{called:?}");
+}
+
+#[test]
+fn a_sheet_of_this_version_gets_its_marks() {
+    let text = include_str!("../../../../tests/saved_work/65e1c6b/lesson.md");
+    let own = MARKDOWN.get().expect("it is built in").lesson(text).expect("it parses");
+    assert_eq!(rows(&grade(&[("matching.md", &made_from(&own.lesson.digest))], &["--totals"]))[0][3], "2");
 }
 
 #[test]

@@ -14,6 +14,8 @@ mod submission;
 mod table;
 mod written;
 
+use netsplit_scenarios::exercise::is_exercise;
+use netsplit_scenarios::lesson::own::is_lesson;
 use netsplit_words::say;
 use thiserror::Error;
 
@@ -79,7 +81,7 @@ struct Rows {
 
 /// Reads a table, a list or answer sheets.
 pub fn read(text: &str, corrections: &Corrections) -> Paper {
-    if let Some(reason) = sheets_in_text::why_unreadable(text) {
+    if let Some(reason) = why_not_work(text).or_else(|| sheets_in_text::why_unreadable(text)) {
         return Paper::of(Submission::unreadable("", reason.to_owned()));
     }
     if let Some(students) = sheets_in_text::find(text) {
@@ -112,6 +114,12 @@ pub fn read(text: &str, corrections: &Corrections) -> Paper {
         );
     }
     Paper { students, layout, notes }
+}
+
+/// The lines of a lesson or an exercise would otherwise be read as a list of students.
+fn why_not_work(text: &str) -> Option<&'static str> {
+    (is_lesson(text) || is_exercise(text))
+        .then(|| say!("this is a lesson or an exercise, and not a student’s work on one"))
 }
 
 /// Whether a text is an answer sheet, or a table or list with links to work on a lesson or an exercise.

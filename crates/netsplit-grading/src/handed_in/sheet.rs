@@ -11,6 +11,9 @@ use super::{Submission, written};
 /// The length of the digest with which a sheet ends.
 pub(super) const DIGEST_DIGITS: usize = 16;
 
+/// What precedes the digest of the lesson.
+pub(super) const LESSON_DIGEST: &str = "lesson-digest=";
+
 /// What an answer sheet says about itself.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sheet {
@@ -20,6 +23,15 @@ pub struct Sheet {
     pub student: Option<String>,
     /// The name or id that was typed when it was saved. Older sheets have none.
     pub signature: Option<String>,
+    /// The Markdown in its links, if the lesson is a teacher's own. Nothing is graded against it.
+    pub(crate) lesson_text: Option<String>,
+}
+
+impl Sheet {
+    /// Whether both sheets name the same student and the same lesson.
+    pub(super) fn has_author_of(&self, other: &Self) -> bool {
+        (&self.lesson, &self.student, &self.signature) == (&other.lesson, &other.student, &other.signature)
+    }
 }
 
 /// A prediction on an answer sheet. The numbers count from one.
@@ -51,10 +63,12 @@ pub(super) fn read(text: &str) -> Submission {
         lesson: lesson.map_or_else(String::new, |place| place.name.clone()),
         student: links.iter().find_map(|(_, fragment)| fragment.student.clone()),
         signature: in_backticks(text).find_map(|part| part.strip_prefix("name = ")).map(str::to_owned),
+        lesson_text: links.iter().find_map(|(_, fragment)| fragment.clone().take_markdown()?.ok()),
     };
     let mut found = Submission {
         name: sheet.student.clone().or(sheet.signature.clone()).unwrap_or_default(),
         predictions: predictions(text),
+        lesson_digests: lesson_digests(text),
         answers: written::read(text),
         ticked_goals: ticked_goals(text),
         sheet: Some(sheet),
@@ -63,6 +77,12 @@ pub(super) fn read(text: &str) -> Submission {
     };
     links.into_iter().filter(|(_, it)| it.goal.is_some()).for_each(|(link, _)| found.add_link(link));
     found
+}
+
+/// Parses each `lesson-digest=5340df70`.
+pub(super) fn lesson_digests(text: &str) -> Vec<String> {
+    let named = in_backticks(text).filter_map(|part| part.strip_prefix(LESSON_DIGEST));
+    named.map(|rest| rest.chars().take_while(char::is_ascii_hexdigit).collect()).collect()
 }
 
 pub(super) fn has_digest(text: &str) -> bool {

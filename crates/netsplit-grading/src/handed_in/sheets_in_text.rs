@@ -25,7 +25,9 @@ pub(super) fn find(text: &str) -> Option<Vec<Submission>> {
         .map(|it| sheet::read(&with_backticks(it)))
     {
         let is_same = |known: &&mut Submission| {
-            **known == found || !found.name.is_empty() && known.sheet == found.sheet
+            let sheets = known.sheet.as_ref().zip(found.sheet.as_ref());
+            **known == found
+                || !found.name.is_empty() && sheets.is_some_and(|(one, other)| one.has_author_of(other))
         };
         match sheets.iter_mut().find(is_same) {
             Some(known) => known.add(found),
@@ -100,13 +102,14 @@ fn is_digest(line: &str) -> bool {
     })
 }
 
-/// Text that was copied from a Markdown viewer has none around the name and the predictions.
+/// Text that was copied from a Markdown viewer has none around the name, the lesson's digest and the predictions.
 fn with_backticks(sheet: &str) -> String {
     if sheet.contains('`') {
         return sheet.to_owned();
     }
     let restored = |line: &str| {
-        let line = if line.starts_with("name = ") { ["`", line].concat() } else { line.to_owned() };
+        let is_code = line.starts_with("name = ") || line.starts_with(sheet::LESSON_DIGEST);
+        let line = if is_code { ["`", line].concat() } else { line.to_owned() };
         let line = line.replace(") predict ", ") `predict ").replace(" wording=", "` `wording=");
         if line.contains('`') { [line.trim_end(), "`\n"].concat() } else { line + "\n" }
     };

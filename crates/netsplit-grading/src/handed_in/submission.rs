@@ -22,6 +22,8 @@ pub struct Submission {
     pub answers: Vec<WrittenAnswer>,
     /// Set if the file is an answer sheet.
     pub sheet: Option<Sheet>,
+    /// The digests of the lessons that the student's sheets name. Older sheets name none.
+    pub(crate) lesson_digests: Vec<String>,
     /// The name in the class list. The one above stays, since a personal seed may come from it.
     pub(crate) listed_name: Option<String>,
     /// Set if it is unclear whose this is, so that an import could give it to the wrong student.
@@ -40,6 +42,8 @@ pub struct Submission {
     pub(crate) error: Option<String>,
     /// What the teacher should check about who this is.
     pub(crate) doubts: Vec<String>,
+    /// What this work has in common with that of others.
+    pub(crate) likenesses: Vec<String>,
     pub(super) identity: Identity,
     /// The row of the table, if the file is one.
     pub(crate) cells: Vec<String>,
@@ -73,6 +77,12 @@ impl Submission {
     /// The name for the teacher.
     pub fn shown_name(&self) -> &str {
         self.listed_name.as_ref().unwrap_or(&self.name)
+    }
+
+    /// The names of some students, for a sentence; `None` if there are none.
+    pub(crate) fn quoted_names<'a>(students: impl Iterator<Item = &'a Self>) -> Option<String> {
+        let names = Vec::from_iter(students.map(|student| format!("“{}”", student.shown_name())));
+        (!names.is_empty()).then(|| names.join(", "))
     }
 
     pub(crate) fn has_answers(&self) -> bool {
@@ -136,6 +146,7 @@ impl Submission {
         other.links.into_iter().for_each(|link| self.add_link(link));
         extend_without_duplicates(&mut self.predictions, other.predictions);
         extend_without_duplicates(&mut self.answers, other.answers);
+        extend_without_duplicates(&mut self.lesson_digests, other.lesson_digests);
         match (&self.sheet, other.sheet) {
             (Some(sheet), Some(further)) if sheet.student != further.student => {
                 self.further_students.push(further.student);

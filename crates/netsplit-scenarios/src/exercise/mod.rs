@@ -10,6 +10,7 @@
 //! | making one from a working solution | `authoring.rs` |
 //! | mutants of the solution, and undeclared fields | `weaknesses.rs` |
 //! | what a student's text must leave alone | `interference.rs` |
+//! | the seed that grades a solution | `seed.rs` |
 //! | what a text defines and mentions | `outline.rs`, `tokens.rs` |
 //! | the exercises that come with Netsplit | [`shipped`] |
 
@@ -20,6 +21,7 @@ mod error;
 pub mod further;
 mod interference;
 mod outline;
+mod seed;
 pub mod shipped;
 mod tokens;
 #[doc(hidden)]
@@ -40,6 +42,7 @@ pub use document::is_exercise;
 pub use error::ExerciseError;
 use further::{Schedules, Size};
 use outline::Outline;
+pub use seed::bare_solution;
 
 /// Maximum number of runs in which a solution must hold. The minimum is one.
 pub const MOST_RUNS: u64 = 100_000;

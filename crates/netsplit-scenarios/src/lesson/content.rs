@@ -41,6 +41,9 @@ pub struct Lesson {
     pub intro: Vec<Block>,
     /// The steps; at least one.
     pub steps: Vec<Step>,
+    /// Names this version on answer sheets. It changes only with what decides a mark.
+    #[serde(skip)]
+    pub digest: String,
 }
 
 /// One step of a lesson.

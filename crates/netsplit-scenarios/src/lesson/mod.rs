@@ -8,7 +8,7 @@
 //! | whether a run is eligible for a goal | [`admit`], `map_settings` |
 //! | when a goal is met, and what is missing until then | [`watch`], [`missing`], `transcript_goal` |
 //! | links as solutions, and per-student seeds | [`solution`], `replay`, [`student`] |
-//! | what answer sheets and stored work call a question | `naming` |
+//! | what answer sheets and stored work call a question, and a version of a lesson | `naming`, `digest` |
 //! | the parser, a teacher's own lesson, and the checks that every lesson gets | `markdown`, `own`, `setting_line`, `verify` |
 
 pub mod action;
@@ -19,6 +19,7 @@ pub mod allowed_changes;
 pub mod beats;
 pub mod content;
 pub mod control;
+mod digest;
 #[doc(hidden)]
 pub mod map_settings;
 #[doc(hidden)]

@@ -6,6 +6,7 @@ use netsplit_words::say;
 use serde_json::Value;
 
 use super::content::{Lesson, LessonPlace};
+use super::digest;
 use super::markdown::{self, MarkdownError};
 use super::read::{line_of, place_of};
 use super::setting_line::setting_line;
@@ -121,8 +122,9 @@ impl Markdown {
         })?;
         let headings =
             lines.as_array().into_iter().flatten().filter_map(Value::as_u64).map(|line| line as usize);
+        let lesson = Lesson { name: name_of(&lesson.title), ..lesson };
         Ok(OwnLesson {
-            lesson: Lesson { name: name_of(&lesson.title), ..lesson },
+            lesson: Lesson { digest: digest::of(&lesson, &document), ..lesson },
             shuffles: shuffle == true,
             text: text.to_owned(),
             headings: headings.collect(),

@@ -10,11 +10,11 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 
-use super::LessonError;
 use super::action::{Done, LessonAction};
 use super::allowed_changes::{AllowedChanges, KNOWN};
 use super::content::{Lesson, LessonPlace};
 use super::control::{Control, panels, param};
+use super::{LessonError, digest};
 use crate::document::error::OpenError;
 use crate::document::expectation::Expectation;
 use crate::document::written_form::{WrittenIntervention, read};
@@ -27,12 +27,15 @@ impl Lesson {
         let mut document: Value = serde_json::from_str(text)
             .map_err(|error| bad(OpenError::NotJson { line: error.line(), column: error.column() }))?;
         let lines = document.as_object_mut().and_then(|lesson| lesson.remove("lines"));
-        read(&document).map_err(|error| match line_of(&error, &document, &lines.unwrap_or_default()) {
-            Some(line) => {
-                bad(OpenError::Impossible { place: format!("line {line}"), problem: error.to_string() })
+        let lesson = read(&document).map_err(|error| {
+            match line_of(&error, &document, &lines.unwrap_or_default()) {
+                Some(line) => {
+                    bad(OpenError::Impossible { place: format!("line {line}"), problem: error.to_string() })
+                }
+                None => bad(error),
             }
-            None => bad(error),
-        })
+        })?;
+        Ok(Self { digest: digest::of(&lesson, &document), ..lesson })
     }
 }
 

@@ -1,6 +1,7 @@
 //! The table of marks, its progress, and the buttons that save it.
 
 use netsplit_grading::gradebook::Gradebook;
+use netsplit_grading::identical;
 use netsplit_grading::total::{Assignment, GradedRun, Total};
 use netsplit_grading::user_key::UserKey;
 use netsplit_view::format;
@@ -42,7 +43,7 @@ fn nothing_to_grade_against(class: &Class) -> Html {
     html! {
         <div class="work-warning" role="alert">
             { for errors.map(|(name, error)| html! { <p>{ format!("{name}: {error}.") }</p> }) }
-            if class.files.iter().any(|file| file.read.text.is_ok()) {
+            if class.problem.is_none() && class.files.iter().any(|file| file.read.text.is_ok()) {
                 <p>{ say!("These files name no lesson or exercise that this browser has. Choose one above, or drop \
                            the file of your own here, by itself.") }</p>
             }
@@ -51,6 +52,7 @@ fn nothing_to_grade_against(class: &Class) -> Html {
 }
 
 fn row(page: &str, total: &Total, has_predictions: bool) -> Html {
+    let count = |count: Option<usize>| count.map_or("–".to_owned(), |count| count.to_string());
     let run = |run: &GradedRun| {
         html! {
             <a class={classes!(run.counts.then_some("counts"))} href={[page, &run.fragment].concat()} target="_blank" rel="noopener">
@@ -62,9 +64,9 @@ fn row(page: &str, total: &Total, has_predictions: bool) -> Html {
         <tr>
             <th scope="row" translate="no">{ &total.name }</th>
             <td translate="no">{ &total.known_as.id }</td>
-            <td class="grading-points" data-label={say!("Points")}>{ total.points }</td>
+            <td class="grading-points" data-label={say!("Points")}>{ count(total.points) }</td>
             if has_predictions {
-                <td data-label={say!("Right predictions")}>{ total.right_predictions.map_or("–".to_owned(), |right| right.to_string()) }</td>
+                <td data-label={say!("Right predictions")}>{ count(total.right_predictions) }</td>
             }
             <td>{ for total.runs.iter().map(run) }{ for total.notes.iter().map(|note| html! { <p class="soft">{ note }</p> }) }</td>
         </tr>
@@ -77,16 +79,8 @@ fn foot(class: &Class, assignment: &Assignment, send: &Callback<Command>) -> Htm
     let command = |look, words, command: Command| button(look, words, send.reform(move |_| command.clone()));
     html! {
         <div class="grading-tools grading-foot">
-            if let Some(warning) = key.warning(&class.roll.students) {
-                <p class="work-warning" tabindex="0">
-                    { format::capital(&warning) }{ "." }
-                    if class.list.is_none() { { " " }{ say!("Add your platform’s list of participants to match them.") } }
-                </p>
-            }
-            <p role="status">
-                { say!("Students graded: {done} of {all}.", done, all) }
-                if let Assignment::Exercise(_, seed) = assignment { { " " }{ say!("Seed of the search: {seed}.", seed = seed.to_string()) } }
-            </p>
+            { warnings(class, assignment, key) }
+            <p role="status">{ say!("Students graded: {done} of {all}.", done, all) }</p>
             if done < all {
                 <progress max={all.to_string()} value={done.to_string()} aria-label={say!("Progress")} />
                 { command(ButtonStyle::Framed, if class.is_stopped { say!("Continue") } else { say!("Stop") }, Command::Stop(!class.is_stopped)) }
@@ -98,4 +92,19 @@ fn foot(class: &Class, assignment: &Assignment, send: &Callback<Command>) -> Htm
             }
         </div>
     }
+}
+
+/// What the files for Moodle and Canvas leave out, or have no column for.
+fn warnings(class: &Class, assignment: &Assignment, key: UserKey) -> Option<Html> {
+    let students = &class.roll.students;
+    let left_out = key.warnings(students);
+    let needs_list = class.list.is_none() && !left_out.is_empty();
+    let warnings =
+        assignment.warning(students).into_iter().chain(identical::summary(students)).chain(left_out);
+    let mut sentences = Vec::from_iter(warnings.map(|warning| format::capital(&warning) + "."));
+    sentences.extend(
+        needs_list.then(|| say!("Add your platform’s list of participants to match them.").to_owned()),
+    );
+    (!sentences.is_empty())
+        .then(|| html! { <p class="work-warning" tabindex="0">{ sentences.join(" ") }</p> })
 }

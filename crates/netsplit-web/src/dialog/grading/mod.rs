@@ -16,7 +16,6 @@ use netsplit_words::say;
 use web_sys::HtmlInputElement;
 use yew::prelude::{Callback, Component, Context, Event, Html, Properties, TargetCast, html};
 
-use crate::browser;
 use crate::browser::frame::{Again, clock};
 use crate::browser::slices::{SliceLoop, slice};
 use crate::files::{opening, save};
@@ -80,7 +79,7 @@ impl Component for Grading {
         if files.is_empty() && !class.borrow().is_empty() {
             class.borrow_mut().offer(copies(app));
         } else {
-            class.replace(Class::new(copies(app), browser::fresh_seed()));
+            class.replace(Class::new(copies(app)));
             class.borrow_mut().add(files);
         }
         let (graded, link, drawn_at) = (Rc::clone(&class), ctx.link().clone(), Cell::new(clock()));
@@ -106,7 +105,7 @@ impl Component for Grading {
         let (app, class) = (&ctx.props().app, &mut *self.class.borrow_mut());
         match command {
             Command::Redraw => return true,
-            Command::Clear => *class = Class::new(std::mem::take(&mut class.copies), browser::fresh_seed()),
+            Command::Clear => *class = Class::new(std::mem::take(&mut class.copies)),
             Command::Choose(entry) => {
                 class.choose(entry.checked_sub(1).and_then(|at| class.copies.get(at).cloned()));
             }

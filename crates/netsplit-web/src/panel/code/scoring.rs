@@ -13,9 +13,6 @@ use crate::state::msg::Msg;
 use crate::state::stage_contract::AppHandle;
 use crate::widgets::button::{ButtonStyle, button};
 
-/// Always the same, or a solution with a rare bug would pass after enough tries.
-const SEED: u64 = 1;
-
 #[derive(Clone, PartialEq, Properties)]
 struct Props {
     app: AppHandle,
@@ -95,6 +92,7 @@ fn Scoring(props: &Props) -> Html {
 
 /// The last piece has the grade.
 fn pieces((exercise, text): (Exercise, String)) -> impl Iterator<Item = Option<Grade>> {
-    let mut grading = Some(Box::pin(async move { grade_with_pauses(&exercise, &text, SEED).await }));
+    let seed = exercise.seed_for(&text);
+    let mut grading = Some(Box::pin(async move { grade_with_pauses(&exercise, &text, seed).await }));
     std::iter::from_fn(move || Some(pausing::advance(grading.as_mut()?.as_mut()).inspect(|_| grading = None)))
 }

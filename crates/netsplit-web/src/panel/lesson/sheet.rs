@@ -1,5 +1,6 @@
 //! The answer sheet as Markdown: predictions, goals met and answers, with the links that prove them.
-//! `netsplit-grading` parses it: links are in angle brackets, and the name and predictions are in backticks.
+//! `netsplit-grading` parses it: links are in angle brackets, and the name, the lesson's digest and the predictions
+//! are in backticks.
 
 use netsplit_scenarios::lesson::content::{Block, plain};
 use netsplit_scenarios::lesson::naming::sheet_numbers;
@@ -19,6 +20,7 @@ pub fn sheet(learning: &Learning, page: &str, link: &str, digest: Digest) -> Str
     if !learning.signature().is_empty() {
         lines.extend([format!("`name = {}`", learning.signature().replace('`', "'")), String::new()]);
     }
+    lines.extend([["`lesson-digest=", &lesson.digest, "`"].concat(), String::new()]);
     for (step, part) in lesson.steps.iter().enumerate() {
         let said: Vec<String> = (0..part.body.len())
             .flat_map(|block| block_lines(learning, page, Spot { step, block }, &part.body[block]))

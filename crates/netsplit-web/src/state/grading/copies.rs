@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use netsplit_grading::class;
 use netsplit_grading::handed_in::Submission;
 use netsplit_grading::predictions::AnswerKey;
 use netsplit_grading::total::Assignment;
+use netsplit_grading::{class, version};
 use netsplit_scenarios::exercise::{Exercise, is_exercise, shipped};
 use netsplit_scenarios::lesson::own::{OwnLesson, is_lesson};
 use netsplit_scenarios::lesson::{self, LessonItem};
@@ -30,6 +30,24 @@ enum Source {
     Exercise(&'static shipped::Listed),
 }
 
+/// What most students of a class have worked on, as far as their files say.
+pub(super) struct Subject {
+    lesson: Option<String>,
+    /// The digest of that lesson.
+    digest: Option<String>,
+    exercise: Option<Exercise>,
+}
+
+impl Subject {
+    pub(super) fn of(students: &[Submission]) -> Self {
+        Self {
+            lesson: class::usual_lesson(students),
+            digest: version::usual(students),
+            exercise: class::usual_exercise(students),
+        }
+    }
+}
+
 impl TeachersCopy {
     fn new(source: Source, origin: &str) -> Self {
         let title = match &source {
@@ -38,7 +56,14 @@ impl TeachersCopy {
             Source::Lesson(item) => item.card()[0],
             Source::Exercise(listed) => listed.title,
         };
-        Self { label: format!("{title} ({origin})"), source }
+        let label = match &source {
+            // Several drafts may have one title.
+            Source::OwnLesson(own) => {
+                say!("{title} ({origin}, version {digest})", title, origin, digest = own.lesson.digest)
+            }
+            _ => format!("{title} ({origin})"),
+        };
+        Self { label, source }
     }
 
     /// `None` if the text is neither a lesson nor an exercise. All parts must be loaded.
@@ -63,24 +88,63 @@ impl TeachersCopy {
         drafts.chain(open).chain(lessons).chain(exercises).collect()
     }
 
-    /// The first of the copies that these students have worked on.
-    pub(super) fn usual<'a>(copies: &'a [Self], students: &[Submission]) -> Option<&'a Self> {
-        let (lesson, exercise) = (class::usual_lesson(students), class::usual_exercise(students));
-        copies.iter().find(|copy| match (&copy.source, &exercise) {
+    /// The copy that most of these students have worked on, or else the first with its name. Fails if only luck would
+    /// decide between several versions of a lesson.
+    pub(super) fn usual<'a>(copies: &'a [Self], subject: &Subject) -> Result<Option<&'a Self>, String> {
+        if let Some(copy) = copies.iter().find(|copy| copy.is_version_of(subject)) {
+            return Ok(Some(copy));
+        }
+        let mut named = copies.iter().filter(|copy| copy.has_name_of(subject));
+        let Some(first) = named.next() else { return Ok(None) };
+        if subject.digest.is_none() && named.any(|other| other.digest() != first.digest()) {
+            return Err(say!(
+                "This browser has several versions of the lesson, and these files do not say which one the students \
+                 had. Choose it above, or drop its file here, by itself."
+            )
+            .to_owned());
+        }
+        Ok(Some(first))
+    }
+
+    /// Whether this copy, which came among the students' files, can be taken for the teacher's. A student can hand in
+    /// an easier lesson too, so it must be the version that the class had. If the files do not say which that is, it
+    /// must be the only copy of its name.
+    pub(super) fn belongs_to(&self, subject: &Subject, known: &[Self]) -> bool {
+        let is_only_one = || self.has_name_of(subject) && !known.iter().any(|copy| copy.has_name_of(subject));
+        self.is_version_of(subject) || subject.digest.is_none() && is_only_one()
+    }
+
+    fn digest(&self) -> Option<&String> {
+        match &self.source {
+            Source::OwnLesson(own) => Some(&own.lesson.digest),
+            _ => None,
+        }
+    }
+
+    fn is_version_of(&self, subject: &Subject) -> bool {
+        match (&self.source, &subject.exercise) {
+            (Source::OwnExercise(own), Some(usual)) => **own == *usual,
+            (Source::OwnLesson(_), None) => self.digest() == subject.digest.as_ref(),
+            _ => false,
+        }
+    }
+
+    fn has_name_of(&self, subject: &Subject) -> bool {
+        match (&self.source, &subject.exercise) {
             (Source::OwnExercise(own), Some(usual)) => own.title() == usual.title(),
             // A teacher's own exercise may have the title of one of ours.
             (Source::Exercise(listed), Some(usual)) => {
                 listed.title == usual.title() && usual.task().contains(listed.summary)
             }
-            (Source::OwnLesson(own), None) => Some(&own.lesson.name) == lesson.as_ref(),
-            (Source::Lesson(item), None) => Some(item.name) == lesson.as_deref(),
+            (Source::OwnLesson(own), None) => Some(&own.lesson.name) == subject.lesson.as_ref(),
+            (Source::Lesson(item), None) => Some(item.name) == subject.lesson.as_deref(),
             _ => false,
-        })
+        }
     }
 
-    pub(super) fn assignment(&self, seed: u64) -> Result<Assignment, String> {
+    pub(super) fn assignment(&self) -> Result<Assignment, String> {
         let lesson = |lesson| Assignment::Lesson(Box::new(AnswerKey::new(lesson)));
-        let exercise = |exercise| Assignment::Exercise(Box::new(exercise), seed);
+        let exercise = |exercise| Assignment::Exercise(Box::new(exercise), None);
         match &self.source {
             Source::OwnLesson(own) => Ok(lesson(own.lesson.clone())),
             Source::OwnExercise(own) => Ok(exercise((**own).clone())),

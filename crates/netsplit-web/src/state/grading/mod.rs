@@ -17,6 +17,7 @@ use netsplit_scenarios::pausing;
 
 use super::msg::ReadFile;
 use crate::browser::frame::Again;
+use copies::Subject;
 pub use copies::TeachersCopy;
 
 /// The state of the dialog. It outlives the dialog, so that a stray click loses no marks.
@@ -38,8 +39,6 @@ pub struct Class {
     /// Marks from before the teacher's last assignment of a sheet, which leaves most of them as they were.
     earlier: Vec<(Submission, Total)>,
     pub(crate) is_stopped: bool,
-    /// The seed of the search that grades an exercise.
-    seed: u64,
     /// The grading of the next student.
     next: Option<Pin<Box<dyn Future<Output = Total>>>>,
 }
@@ -65,8 +64,8 @@ impl ClassFile {
 
 impl Class {
     /// A class without files.
-    pub fn new(copies: Vec<TeachersCopy>, seed: u64) -> Self {
-        Self { copies, seed, ..Self::default() }
+    pub fn new(copies: Vec<TeachersCopy>) -> Self {
+        Self { copies, ..Self::default() }
     }
 
     /// Whether no file has been added.
@@ -83,7 +82,8 @@ impl Class {
         }
     }
 
-    /// Adds files. A lesson or an exercise is the teacher's only if it comes alone, since a student can hand one in.
+    /// Adds files. A lesson or an exercise is the teacher's if it comes alone, or [fits the
+    /// class](TeachersCopy::belongs_to).
     pub fn add(&mut self, files: &[ReadFile]) {
         if let [ReadFile { name, text: Ok(text) }] = files
             && let Some(copy) = TeachersCopy::read(text, name)
@@ -93,18 +93,35 @@ impl Class {
                 Err(problem) => self.problem = Some(format!("{name}: {problem}")),
             };
         }
+        let mut copies = Vec::new();
         for file in files {
-            let file = ClassFile::new(file.clone(), Corrections::default());
-            if let Some(list) = ClassList::of(&file.paper) {
-                // Dropping the same list again keeps the teacher's decisions.
-                if self.list.as_ref().is_none_or(|(_, known)| known.members != list.members) {
-                    self.list = Some((file.read.name, list));
-                }
-            } else if !self.files.iter().any(|known| known.read == file.read) {
-                self.files.push(file);
+            match file.text.as_ref().ok().and_then(|text| TeachersCopy::read(text, &file.name)) {
+                Some(Ok(copy)) => copies.push((file, copy)),
+                _ => self.add_file(file),
+            }
+        }
+        self.call_the_roll();
+        for (file, copy) in copies {
+            if self.files.is_empty() || copy.belongs_to(&Subject::of(&self.roll.students), &self.copies) {
+                self.chosen = Some(copy);
+                self.list_chosen();
+            } else {
+                self.add_file(file);
             }
         }
         self.begin();
+    }
+
+    fn add_file(&mut self, file: &ReadFile) {
+        let file = ClassFile::new(file.clone(), Corrections::default());
+        if let Some(list) = ClassList::of(&file.paper) {
+            // Dropping the same list again keeps the teacher's decisions.
+            if self.list.as_ref().is_none_or(|(_, known)| known.members != list.members) {
+                self.list = Some((file.read.name, list));
+            }
+        } else if !self.files.iter().any(|known| known.read == file.read) {
+            self.files.push(file);
+        }
     }
 
     pub(crate) fn choose(&mut self, copy: Option<TeachersCopy>) {
@@ -151,15 +168,18 @@ impl Class {
     fn begin(&mut self) {
         self.call_the_roll();
         (self.earlier, self.assignment, self.problem) = Default::default();
-        let Some(copy) =
-            self.chosen.as_ref().or_else(|| TeachersCopy::usual(&self.copies, &self.roll.students))
-        else {
-            return;
-        };
-        match copy.assignment(self.seed) {
-            Ok(assignment) => self.assignment = Some((copy.label.clone(), Rc::new(assignment))),
+        match self.labelled_assignment() {
+            Ok(assignment) => self.assignment = assignment,
             Err(problem) => self.problem = Some(problem),
         }
+    }
+
+    fn labelled_assignment(&self) -> Result<Option<(String, Rc<Assignment>)>, String> {
+        let copy = match &self.chosen {
+            Some(chosen) => Some(chosen),
+            None => TeachersCopy::usual(&self.copies, &Subject::of(&self.roll.students))?,
+        };
+        copy.map(|copy| Ok((copy.label.clone(), Rc::new(copy.assignment()?)))).transpose()
     }
 
     /// Does one piece of the grading. Returns whether there is more.
