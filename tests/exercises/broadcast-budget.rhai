@@ -49,7 +49,15 @@ fn spread(value) {
 fn on_value(from, value) {
     if value in this.delivered { return; }
     this.delivered.push(value);
-    this.schedule("take over", value, TURN * me);
+    this.schedule("take over", value, time_to_own_turn());
+}
+
+// The turns follow the clock. Counted from the arrival of a value, those of
+// servers that heard it from different senders could coincide.
+fn time_to_own_turn() {
+    let round = TURN * servers.len();
+    let earliest = now + 2 * FLIGHT;
+    2 * FLIGHT + (TURN * me + round - earliest % round) % round
 }
 
 fn on_done(from, value) {
