@@ -104,20 +104,14 @@ fn listed_exercise(file: &Path) -> String {
 
 const LESSONS: &str = "../../lessons";
 
-/// The table of lessons, in course order.
+/// The table of lessons: those of the course plan in its order, and then the others from easy to hard.
 fn lessons() -> String {
     let files = entries(Path::new(LESSONS)).into_iter().filter(|file| is_lesson(file));
     let mut lessons: Vec<Value> = files.map(|file| read_lesson(&file)).collect();
-    // From easy to hard, then from short to long: topics by their first lesson, lessons within a topic.
-    let effort = |lesson: &Value| (lesson["level"].as_u64(), lesson["minutes"].as_u64());
-    let mut first = BTreeMap::new();
-    for lesson in &lessons {
-        let least = first.entry(lesson["topic"].to_string()).or_insert(effort(lesson));
-        *least = (*least).min(effort(lesson));
-    }
+    let planned = course_plan::lessons();
     lessons.sort_by_cached_key(|lesson| {
-        let topic = lesson["topic"].to_string();
-        (first[&topic], topic, effort(lesson), lesson["name"].to_string())
+        let position = planned.iter().position(|name| lesson["name"] == *name);
+        (position.unwrap_or(planned.len()), lesson["level"].as_u64(), lesson["name"].to_string())
     });
     lessons.iter().map(lesson_entry).collect()
 }

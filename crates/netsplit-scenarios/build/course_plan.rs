@@ -8,10 +8,30 @@ const PLAN: &str = "../../courses/plan.md";
 pub fn table() -> String {
     println!("cargo:rerun-if-changed={PLAN}");
     println!("cargo:rerun-if-changed=build/course_plan.rs");
-    let text = fs::read_to_string(PLAN).unwrap_or_else(|error| panic!("{PLAN}: {error}"));
+    let text = read();
     let weeks: String =
         (1..).zip(text.split("\n## ").skip(1)).map(|(number, text)| week(number, text)).collect();
-    format!("static WEEKS: &[Week] = &[\n{weeks}];\n")
+    let first = lessons().into_iter().next().unwrap_or_else(|| panic!("{PLAN}: no week has a lesson"));
+    format!(
+        "static WEEKS: &[Week] = &[\n{weeks}];\n\
+         /// The name of the lesson with which the course begins.\n\
+         pub const FIRST_LESSON: &str = {first:?};\n"
+    )
+}
+
+/// The names of the plan's lessons, in order.
+pub fn lessons() -> Vec<String> {
+    let text = read();
+    let lists = text.lines().filter_map(|line| line.trim().strip_prefix("- Lessons:"));
+    lists.flat_map(between_backticks).map(str::to_owned).collect()
+}
+
+fn read() -> String {
+    fs::read_to_string(PLAN).unwrap_or_else(|error| panic!("{PLAN}: {error}"))
+}
+
+fn between_backticks(text: &str) -> impl Iterator<Item = &str> {
+    text.split('`').skip(1).step_by(2)
 }
 
 fn week(number: u32, text: &str) -> String {
@@ -34,5 +54,5 @@ fn items(line: &str) -> String {
         _ => panic!("{PLAN}: expected `Lessons:`, `Scenarios:` or `Exercise:` in: {line}"),
     };
     let item = |name: &str| format!("Item {{ kind: Kind::{kind}, name: {name:?} }}, ");
-    names.split('`').skip(1).step_by(2).map(item).collect()
+    between_backticks(names).map(item).collect()
 }

@@ -27,9 +27,8 @@ pub const ALL_CHAPTERS: &[(&str, &[&str])] = &[
     (word!("Write your own"), &["Write your own"]),
 ];
 
-/// Lessons for readers who are new to the field. Each builds on the previous ones.
-pub const FOR_BEGINNERS: [&str; 6] =
-    ["what-is-a-distributed-system", "first-cut", "elections", "replication", "cap", "quorums"];
+/// How many of the first lessons are offered to readers who are new to the field.
+pub const FOR_BEGINNERS: usize = 6;
 
 /// The scenarios whose pictures open the gallery, chosen across the subjects.
 #[doc(hidden)]
@@ -143,8 +142,8 @@ mod tests {
 
     #[test]
     fn the_path_is_made_of_lessons_that_need_no_paper() {
-        for name in FOR_BEGINNERS {
-            assert!(lesson::all().iter().any(|item| item.name == name && item.level < 3), "{name}");
+        for item in &lesson::all()[..FOR_BEGINNERS] {
+            assert!(item.level < 3, "{}", item.name);
         }
     }
 }

@@ -1,6 +1,7 @@
 //! Buttons that appear in several places.
 
 use netsplit_scenarios::edit::code;
+use netsplit_scenarios::gallery::course_plan::FIRST_LESSON;
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, MouseEvent, html};
 
@@ -48,5 +49,6 @@ pub(crate) fn find_a_run(app: &AppHandle, style: ButtonStyle) -> Html {
 
 /// The way on for somebody who has come without a link.
 pub(crate) fn first_lesson(app: &AppHandle, style: ButtonStyle) -> Html {
-    button(style, say!("First lesson"), app.sends(Msg::Open("#lesson=first-cut".to_owned(), Origin::Inside)))
+    let open = Msg::Open(["#lesson=", FIRST_LESSON].concat(), Origin::Inside);
+    button(style, say!("First lesson"), app.sends(open))
 }

@@ -1,6 +1,7 @@
 //! The user's place in the course plan.
 
 use netsplit_scenarios::gallery::course_plan::{self, Item, Kind};
+use netsplit_scenarios::lesson;
 use netsplit_web::state::course_progress::{CourseProgress, is_offered};
 use netsplit_web::state::model::cold_start;
 use netsplit_web::state::options::Options;
@@ -26,6 +27,15 @@ fn continuing_visits_every_item_in_order_and_then_ends() {
         progress.set(item, true);
     }
     assert_eq!(progress.upcoming(), None);
+}
+
+#[test]
+fn the_list_of_lessons_and_the_first_lesson_follow_the_plan() {
+    let planned = course_plan::items().filter(|(_, item)| item.kind == Kind::Lesson);
+    let planned = Vec::from_iter(planned.map(|(_, item)| item.name));
+    let listed = Vec::from_iter(lesson::all().iter().map(|item| item.name).take(planned.len()));
+    assert_eq!(listed, planned);
+    assert_eq!(course_plan::FIRST_LESSON, planned[0]);
 }
 
 #[test]

@@ -10,7 +10,7 @@ use crate::state::stage_contract::AppHandle;
 
 /// Where to start.
 pub(super) fn beginners(app: &AppHandle) -> Html {
-    let path = FOR_BEGINNERS.into_iter().filter_map(Entry::of);
+    let path = all().into_iter().take(FOR_BEGINNERS);
     html! {
         <section class="topic">
             <h3>{ say!("New to this? Take these lessons in order") }</h3>
