@@ -2,6 +2,7 @@
 // The stand-in speaks the page's messages; crates/netsplit-web/tests/model/host_progress.rs tests the real one.
 'use strict';
 
+const { webcrypto } = require('node:crypto');
 const { readFileSync } = require('node:fs');
 const { join } = require('node:path');
 const vm = require('node:vm');
@@ -155,7 +156,7 @@ class Tab {
       fetch: () => browser.platform.fetch(),
       addEventListener,
       AbortController,
-      crypto,
+      crypto: webcrypto,
     });
     SCRIPTS.forEach((script) => script.runInContext(context));
     this.#post({ subject: 'SPLICE.getState' });
