@@ -21,9 +21,9 @@ const SCRIPTS = [...readFileSync(join(FOLDER, 'index.html'), 'utf8').matchAll(/<
 const QUIET_TURNS = 60;
 
 /** @type {(work: Work) => string} */
-const pack = (work) => JSON.stringify(work, Object.keys(work).sort());
+const pack = (work) => Buffer.from(JSON.stringify(work, Object.keys(work).sort())).toString('base64url');
 /** @type {(packed: string | undefined) => Work} */
-const unpack = (packed) => JSON.parse(packed || '{}');
+const unpack = (packed) => (packed ? JSON.parse(Buffer.from(packed, 'base64url').toString()) : {});
 
 class Browser {
   /** @type {Tab[]} */
@@ -125,7 +125,7 @@ class Tab {
   /** The code of the warning that the page shows. @type {string | undefined} */
   warning;
   hasWarned = false;
-  /** @type {{ onmessage?: () => void }[]} */
+  /** @type {{ onmessage?: (message: object) => void }[]} */
   channels = [];
   /** @type {[string, (event: object) => void][]} */
   #listeners = [];
@@ -198,9 +198,10 @@ class Tab {
         if (!browser.indexedDB) throw new Error('The operation is insecure.');
         tab.channels.push(this);
       }
-      postMessage() {
+      /** @param {unknown} data */
+      postMessage(data) {
         for (const other of browser.tabs.filter((other) => other !== tab)) {
-          other.#later(() => other.channels.forEach((channel) => channel.onmessage?.()));
+          other.#later(() => other.channels.forEach((channel) => channel.onmessage?.({ data })));
         }
       }
       close() {}

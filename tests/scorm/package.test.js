@@ -226,14 +226,125 @@ test('work that is still to be sent is merged with that of another device', asyn
   assert.deepEqual(result().work, { goal1: 'met', goal2: 'met', why: 'Second.', how: 'Offline.' });
 });
 
-test('what a second open device has overwritten returns with the next visit', async () => {
+/** The package is open on two devices. The laptop was first. */
+async function onTwoDevices(settings = {}) {
   const { platform, browser, result } = setUp();
-  const [laptop, phone] = [await browser.open('ada'), await new Browser(platform).open('ada')];
-  await laptop.do({ goal1: 'met', goal2: 'met' }).then(() => browser.close(laptop));
-  await phone.do({ why: 'Mine.' });
-  assert.equal(result().score, '0');
-  await browser.open('ada').then(() => browser.wait(2000));
-  assert.deepEqual(result(), { score: '66.67', status: 'incomplete', work: { goal1: 'met', goal2: 'met', why: 'Mine.' } });
+  Object.assign(platform, settings);
+  const browsers = { laptop: browser, phone: new Browser(platform) };
+  const tabs = { laptop: await browser.open('ada'), phone: await browsers.phone.open('ada') };
+  /** @type {(device: 'laptop' | 'phone', change: Record<string, string>) => Promise<void>} */
+  const work = (device, change) => tabs[device].do(change).then(() => browsers[device].wait(2000));
+  /** The work that a visit shows, by default in a browser that has never had any. */
+  const visit = async (where = new Browser(platform)) => {
+    const tab = await where.open('ada');
+    await where.wait(2000).then(() => where.close(tab));
+    return tab.work;
+  };
+  return { platform, browsers, tabs, work, visit, result };
+}
+
+for (const [first, second] of /** @type {const} */ ([['laptop', 'phone'], ['phone', 'laptop']])) {
+  test(`an answer on the ${second} takes neither the score nor the work of the ${first}`, async () => {
+    const { browsers, tabs, work, visit, result } = await onTwoDevices();
+    await work(first, { goal1: 'met', goal2: 'met' }).then(() => browsers[first].close(tabs[first]));
+    await work(second, { why: 'Mine.' });
+    assert.equal(result().score, '66.67');
+    await browsers[second].close(tabs[second]);
+    const all = { goal1: 'met', goal2: 'met', why: 'Mine.' };
+    assert.deepEqual([await visit(), result()], [all, { score: '66.67', status: 'incomplete', work: all }]);
+  });
+
+  test(`the next visit adds the points of the ${second} to those of the ${first}`, async () => {
+    const { work, visit, result } = await onTwoDevices();
+    await work(first, { goal1: 'met', goal2: 'met' });
+    await work(second, { goal3: 'met' });
+    assert.deepEqual([await visit(), result().score], [ALL_GOALS, '100']);
+  });
+}
+
+test('a device that sends everything again does not send its old score', async () => {
+  const { browsers, work, result } = await onTwoDevices();
+  await work('laptop', { goal1: 'met' });
+  await work('phone', { goal2: 'met', goal3: 'met' });
+  await browsers.laptop.connect('offline');
+  await work('laptop', { why: 'Mine.' });
+  await browsers.laptop.connect('up');
+  assert.deepEqual([result().score, result().work.why], ['66.67', 'Mine.']);
+});
+
+test('a score does not replace a higher one that the platform shows', async () => {
+  const { work, result } = await onTwoDevices({ hasLiveScore: true });
+  await work('laptop', { goal1: 'met', goal2: 'met' });
+  await work('phone', { goal3: 'met' });
+  assert.equal(result().score, '66.67');
+});
+
+test('an answer that the second device changes twice is merged twice, and a later change stays', async () => {
+  const { browsers, work, visit } = await onTwoDevices();
+  for (const why of ['Long. '.repeat(400), 'Short.']) {
+    await work('phone', { why });
+    assert.deepEqual(await visit(browsers.laptop), { why });
+    await browsers.laptop.wait(2000);
+  }
+  await work('laptop', { why: 'Last.' });
+  assert.deepEqual(await visit(), { why: 'Last.' });
+});
+
+test('a browser keeps its place on the platform until its last tab has closed', async () => {
+  const { platform, browser, result } = setUp();
+  const [first, second] = [await browser.open('ada'), await browser.open('ada')];
+  await first.do({ how: 'Laptop.' });
+  await browser.close(second).then(() => browser.wait(2000));
+  const phone = new Browser(platform);
+  await (await phone.open('ada')).do({ why: 'Phone.' }).then(() => phone.wait(2000));
+  assert.deepEqual(result().work, { how: 'Laptop.' });
+  await browser.close(first);
+  await new Browser(platform).open('ada');
+  assert.deepEqual(result().work, { how: 'Laptop.', why: 'Phone.' });
+});
+
+test('an attempt that the second device has completed is reviewed whole', async () => {
+  const { browsers, work, result } = await onTwoDevices();
+  await work('laptop', { why: 'Mine.' });
+  await work('phone', { ...ALL_GOALS, step: 'last' });
+  assert.deepEqual([result().score, result().status], ['100', 'completed']);
+  for (const browser of Object.values(browsers)) {
+    const review = await browser.open('ada');
+    assert.deepEqual([review.warning, review.work], ['review', { ...ALL_GOALS, step: 'last', why: 'Mine.' }]);
+  }
+});
+
+test('random visits on two devices lose no work', async () => {
+  for (let seed = 1; seed <= SEEDS / 4; seed++) {
+    const { browsers, tabs, work, visit, result } = await onTwoDevices();
+    const pick = picker(seed);
+    /** @type {Record<string, string>} */
+    const done = {};
+    for (let step = 0; step < STEPS / 2; step++) {
+      const device = pick(/** @type {const} */ (['laptop', 'phone']));
+      const browser = browsers[device];
+      if (pick([true, false, false])) {
+        await (pick([true, false]) ? browser.close(tabs[device]) : browser.kill(tabs[device]));
+        tabs[device] = await browser.open('ada');
+        await browser.wait(2000);
+        assert.deepEqual(tabs[device].work, done, `seed ${seed}, step ${step}`);
+      }
+      // Each device has its own question, since of two answers that know nothing of each other either may stay.
+      const change = pick([{ [pick(GOALS)]: 'met' }, { [device === 'laptop' ? 'why' : 'how']: `Answer ${step}.` }]);
+      await work(device, change);
+      Object.assign(done, change);
+    }
+    assert.deepEqual(await visit(), done, `seed ${seed}`);
+    assert.equal(Number(result().score).toFixed(2), ((100 * GOALS.filter((goal) => done[goal]).length) / GOALS.length).toFixed(2));
+  }
+});
+
+test('without objectives, the score stays and overwritten work returns with the next visit of its browser', async () => {
+  const { browsers, work, visit, result } = await onTwoDevices({ hasObjectives: false });
+  await work('laptop', { goal1: 'met', goal2: 'met' });
+  await work('phone', { why: 'Mine.' });
+  assert.equal(result().score, '66.67');
+  assert.deepEqual(await visit(browsers.laptop), { goal1: 'met', goal2: 'met', why: 'Mine.' });
 });
 
 test('stored work without a location opens, and gets the score that it lacks', async () => {

@@ -13,6 +13,18 @@
 /** @type {[RegExp, number][]} */
 const LIMITS = [[/suspend_data$/, 4096], [/student_response$/, 255]];
 
+/**
+ * An objective's id is visible ASCII, and objectives have no gaps.
+ * @param {string} name
+ * @param {string} value
+ * @param {Values} values
+ */
+function isAllowedId(name, value, values) {
+  const index = name.match(/^cmi\.objectives\.(\d+)\.id$/)?.[1];
+  if (index === undefined) return true;
+  return /^[!-~]{1,255}$/.test(value) && (index === '0' || `cmi.objectives.${Number(index) - 1}.id` in values);
+}
+
 class TestPlatform {
   /** The attempts of each student. @type {Record<string, Values[]>} */
   attempts = {};
@@ -25,6 +37,9 @@ class TestPlatform {
   finishes = 0;
   /** Counts the logins. The commits of a tab from an earlier one are refused. */
   session = 0;
+  /** Unlike Moodle, a platform may lack objectives, or answer with the score that it has now. */
+  hasObjectives = true;
+  hasLiveScore = false;
   #Api;
 
   /** @param {new (settings: object) => any} Api scorm-again's Scorm12API. */
@@ -64,11 +79,12 @@ class TestPlatform {
     return {
       LMSInitialize: () => model.LMSInitialize(''),
       /** @param {string} name */
-      LMSGetValue: (name) => given[name] ?? values[name] ?? '',
+      LMSGetValue: (name) => given[name] ?? (this.hasLiveScore && name.endsWith('score.raw') ? stored : values)[name] ?? '',
       /** @type {(name: string, value: string) => string} */
       LMSSetValue: (name, value) => {
         if (LIMITS.some(([names, most]) => names.test(name) && value.length > most)) return 'false';
-        if (isFinished || model.LMSSetValue(name, value) !== 'true') {
+        if (!this.hasObjectives && name.startsWith('cmi.objectives')) return 'false';
+        if (isFinished || !isAllowedId(name, value, values) || model.LMSSetValue(name, value) !== 'true') {
           this.faults.push(`${name} = ${value}`);
           return 'false';
         }

@@ -127,9 +127,15 @@ class Attempt {
    * @returns {Stored}
    */
   valuesOf(copy) {
-    const { id, revision, work, score, interactions } = copy;
+    const { id, revision, work, interactions } = copy;
+    // Another device may have stored a higher score since, so only a rise is sent, or a score that cannot be beaten.
+    const score = (copy.score ?? 0) > (copy.storedScore ?? 0) || copy.score === 100 ? copy.score : undefined;
     if (copy.confirmed && replacementsInDoubt(copy).length > 0) return { ...copy.confirmed.values, score };
-    return { location: `${this.#name} ${id} ${revision}`, work, score, interactions, isComplete: isComplete(copy) };
+    const shared = { score, interactions, isComplete: isComplete(copy) };
+    // Until the page has merged the platform's spare, that is the only place that has its work.
+    const spare = copy.unmerged.length > 0 ? {} : { base: copy.nextBase, work: copy.isSecond ? work : undefined };
+    if (copy.isSecond) return { ...shared, spare, location: '', work: '' };
+    return { ...shared, spare, location: `${this.#name} ${id} ${revision}`, work, holder: id };
   }
 }
 
@@ -152,12 +158,28 @@ function isDelivered(copy) {
 }
 
 /**
- * Takes in what the platform has, unless that is an earlier state of this copy.
+ * Takes in what the platform has, and decides where this copy goes.
  * @param {Copy} copy
  * @param {Stored} stored
  */
-function adopt(copy, { location, work, score }) {
-  if (score !== undefined) copy.score = Math.max(copy.score ?? 0, score);
+function adopt(copy, stored) {
+  if (stored.score !== undefined) copy.score = Math.max(copy.score ?? 0, stored.score);
+  copy.storedScore = stored.score;
+  adoptWork(copy, stored);
+  const { base = '', work = '' } = stored.spare ?? {};
+  const hasNews = work !== '' && work !== base;
+  if (hasNews && work !== copy.work) copy.unmerged.unshift([base, work]);
+  copy.isSecond = Boolean(stored.holder) && stored.holder !== copy.id;
+  // The holder moves the base up to what it has merged, so that no change is merged twice.
+  copy.nextBase = copy.isSecond ? stored.work : hasNews ? work : undefined;
+}
+
+/**
+ * Continues from the stored work, unless that is an earlier state of this copy.
+ * @param {Copy} copy
+ * @param {Stored} stored
+ */
+function adoptWork(copy, { location, work }) {
   const [, id, revision] = location.split(' ');
   const isEarlier = id === copy.id && Number(revision) <= copy.revision;
   if (isEarlier || ['', copy.work, copy.delivered, copy.adopted].includes(work)) return;
@@ -197,7 +219,7 @@ function replacementsInDoubt({ isInDoubt, confirmed, answers = [] }) {
  * @param {boolean} isCurrent Whether the page knew all work in this copy.
  */
 function record(copy, { points, work, at_end, interactions = [] }, isCurrent) {
-  const summary = () => JSON.stringify([copy.work, copy.score, copy.hasReachedEnd, copy.interactions, copy.answers]);
+  const summary = () => JSON.stringify([copy.work, copy.unmerged.length, copy.score, copy.hasReachedEnd, copy.interactions, copy.answers]);
   const before = summary();
   copy.score = Math.max(copy.score ?? 0, Math.round((10_000 * points[0]) / points[1]) / 100);
   copy.hasReachedEnd ||= at_end;

@@ -1,10 +1,20 @@
 // The learning platform, through its SCORM 1.2 API.
+//
+// A tab sees the values of its launch, and the last write of each value wins. So two devices that are open at once
+// must write different values. The first is the *holder* of `suspend_data`, and the second writes the *spare*. The name
+// of the holder and the spare are in the ids of objectives, since SCORM 1.2 has no other texts to replace and read back.
 'use strict';
 
 /** The longest response of an interaction that every platform takes. */
 const RESPONSE_LENGTH = 255;
 /** A request without an answer in this time counts as lost. */
 const PROBE_MS = 10_000;
+/** An id has 255 characters, some of which number it. */
+const PIECE_LENGTH = 241;
+/** So many ids hold as much as `suspend_data`. */
+const PIECES = 17;
+/** The objectives at which the holder's id and the two texts of the spare begin. */
+const [HOLDER, SPARE_BASE, SPARE_WORK] = [0, 1, 1 + PIECES];
 
 class Platform {
   #host = Platform.#find(window) ?? Platform.#find(window.opener) ?? Platform.#find(window.top?.opener);
@@ -24,9 +34,11 @@ class Platform {
   stored = {
     location: this.#get('cmi.core.lesson_location').trim(),
     work: this.#get('cmi.suspend_data').trim(),
-    score: Math.round(100 * Number(this.#get('cmi.core.score.raw'))) / 100 || undefined,
+    score: this.#score() || undefined,
     isComplete: ['completed', 'passed'].includes(this.#get('cmi.core.lesson_status')),
     interactions: [],
+    holder: this.#piece(HOLDER).split('|')[0],
+    spare: { base: this.#text(SPARE_BASE), work: this.#text(SPARE_WORK) },
   };
 
   /**
@@ -99,6 +111,11 @@ class Platform {
     this.#set('cmi.core.session_time', parts.map((part) => String(Math.floor(part)).padStart(2, '0')).join(':'));
   }
 
+  /** Lets the next device have `suspend_data`. */
+  release() {
+    this.#setPiece(HOLDER, '');
+  }
+
   finish() {
     this.#api?.LMSFinish('');
     this.#api = undefined;
@@ -109,13 +126,17 @@ class Platform {
    * @param {Stored} values
    * @param {string} padding It is added to each text.
    */
-  #setAll({ location, work, score, isComplete, interactions }, padding) {
+  #setAll({ location, work, score, isComplete, interactions, holder, spare }, padding) {
+    // It differs each time, since another tab may have released it unseen.
+    if (holder) this.#setPiece(HOLDER, `${holder}|${randomId()}`);
     const results = [
       !work || this.#set('cmi.suspend_data', work + padding),
-      score === undefined || this.#set('cmi.core.score.raw', String(score)),
+      !spare || this.#setSpare(spare, padding),
+      // Some platforms do show what another device has stored since.
+      score === undefined || score < this.#score() - 0.001 || this.#set('cmi.core.score.raw', String(score)),
       this.stored.isComplete || this.#set('cmi.core.lesson_status', isComplete ? 'completed' : 'incomplete'),
     ];
-    this.#set('cmi.core.lesson_location', location + padding);
+    if (location) this.#set('cmi.core.lesson_location', location + padding);
     // A platform need not have any of the following.
     if (score !== undefined) {
       this.#set('cmi.core.score.min', '0');
@@ -141,6 +162,52 @@ class Platform {
     // Half of a surrogate pair could not be sent.
     const start = response.slice(0, RESPONSE_LENGTH - 2).replace(/[\ud800-\udbff]$/, '');
     this.#set(`${name}.student_response`, `${start}…${padding}`);
+  }
+
+  #score() {
+    return Math.round(100 * Number(this.#get('cmi.core.score.raw'))) / 100;
+  }
+
+  /**
+   * @param {Partial<Spare>} spare
+   * @param {string} padding
+   */
+  #setSpare({ base, work }, padding) {
+    if (base === undefined && work === undefined) return true;
+    // Objectives are set in order. One that stays as it is will not be sent.
+    return (
+      this.#setPiece(HOLDER, this.#piece(HOLDER)) &&
+      this.#setText(SPARE_BASE, base ?? this.#text(SPARE_BASE), base === undefined ? '' : padding) &&
+      (work === undefined || this.#setText(SPARE_WORK, work, padding))
+    );
+  }
+
+  /** @param {number} first */
+  #text(first) {
+    return this.#piece(first) && Array.from({ length: PIECES }, (_, index) => this.#piece(first + index)).join('');
+  }
+
+  /**
+   * @param {number} first
+   * @param {string} text
+   * @param {string} padding An id cannot have a space, so a plus sign stands for it.
+   */
+  #setText(first, text, padding) {
+    const pieces = Array.from({ length: PIECES }, (_, index) => text.slice(index * PIECE_LENGTH, (index + 1) * PIECE_LENGTH));
+    return pieces.every((piece, index) => this.#setPiece(first + index, piece + padding.replace(' ', '+')));
+  }
+
+  /** @param {number} index */
+  #piece(index) {
+    return this.#get(`cmi.objectives.${index}.id`).match(/^netsplit-\d+:(.*?)\+?$/)?.[1] ?? '';
+  }
+
+  /**
+   * @param {number} index
+   * @param {string} text
+   */
+  #setPiece(index, text) {
+    return this.#set(`cmi.objectives.${index}.id`, `netsplit-${index}:${text}`);
   }
 
   /** @param {string} name */

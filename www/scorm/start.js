@@ -5,6 +5,8 @@
 /** A commit is a request to the platform's server, so typing causes at most one in this time. */
 const COMMIT_MS = 1000;
 const RETRY_MS = 5000;
+/** What a tab tells the others when it has let other devices have `suspend_data`. */
+const RELEASED = 'released';
 const TAB = randomId();
 
 const frame = /** @type {HTMLIFrameElement} */ (document.querySelector('iframe'));
@@ -44,7 +46,7 @@ addEventListener('message', async ({ source, data }) => {
 addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
 if (mayWrite) {
   platform.markUnfinished();
-  if (otherTabs) otherTabs.onmessage = refresh;
+  if (otherTabs) otherTabs.onmessage = hearOfTab;
   for (const change of ['online', 'offline']) addEventListener(change, () => opened.then(send));
   document.addEventListener('visibilitychange', async () => {
     timeSpent();
@@ -78,9 +80,10 @@ async function openAttempt() {
     void send();
   } else {
     if (platform.mode === 'review' && platform.stored.location) copy = await attempt.update(() => {});
-    const isUndelivered = ![copy.delivered, platform.stored.work].includes(copy.work);
+    const isStored = () => [platform.stored.work, platform.stored.spare?.work].includes(copy.work);
+    const isUndelivered = copy.work !== copy.delivered && !isStored();
     adopt(copy, platform.stored);
-    if (isUndelivered || copy.work !== platform.stored.work) problem = 'review_lacks_work';
+    if (isUndelivered || !isStored()) problem = 'review_lacks_work';
   }
 }
 
@@ -89,7 +92,7 @@ async function take(report) {
   // A student can drop another lesson on the page.
   if (report.task !== task) return tell('not_stored');
   if (!mayWrite) return tell(problem);
-  const before = attempt.valuesOf(copy);
+  const before = { score: copy.score, isComplete: isComplete(copy) };
   let hasChanged = false;
   unrecorded = report;
   copy = await attempt.update((it) => {
@@ -110,6 +113,13 @@ async function take(report) {
   const isUrgent = copy.score !== before.score || isComplete(copy) !== before.isComplete || copy.sender !== TAB;
   if (isUrgent) await send();
   else sending.timer ??= setTimeout(send, COMMIT_MS);
+}
+
+/** @param {MessageEvent} [message] */
+async function hearOfTab(message) {
+  await refresh();
+  // This tab is still open. The delay lets the other one's last commit arrive first.
+  if (message?.data === RELEASED) sending.timer ??= setTimeout(send, COMMIT_MS);
 }
 
 async function refresh() {
@@ -227,10 +237,13 @@ async function deliver() {
   }
   const values = attempt.valuesOf(copy);
   const { work, answers = [] } = copy;
-  if (!(await commit(values)) || values.work !== work) return false;
+  const isHeldBack = replacementsInDoubt(copy).length > 0;
+  if (!(await commit(values)) || isHeldBack) return false;
   isRefused = false;
   await attempt.noteArrival();
   copy = await attempt.update((it) => {
+    it.storedScore = values.score ?? it.storedScore;
+    if (it.nextBase === values.spare?.base) it.nextBase = undefined;
     if (it.sender !== TAB) return;
     Object.assign(it, { hasArrived: true, delivered: work, confirmed: { values, answers }, isInDoubt: false });
   });
@@ -249,6 +262,10 @@ function leave() {
   platform.setSessionTime(timeSpent());
   // Another tab would not learn of this commit, so it is made only for work that this one has to send.
   if (unrecorded || sending.isDue || sending.isBusy) platform.commit(attempt.valuesOf(copy));
+  if (!copy.isSecond && copy.sender) {
+    platform.release();
+    otherTabs?.postMessage(RELEASED);
+  }
   platform.finish();
   otherTabs?.close();
 }

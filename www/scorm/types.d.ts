@@ -28,6 +28,17 @@ interface Stored {
   score?: number;
   isComplete: boolean;
   interactions: Interaction[];
+  /** The id of the copy that writes `location` and `work`, while a tab of its browser is open. */
+  holder?: string;
+  /** A text that is missing stays as it is. */
+  spare?: Partial<Spare>;
+}
+
+/** The work of a device that was opened while another was the holder. */
+interface Spare {
+  /** The last work that this device and the holder had in common. */
+  base: string;
+  work: string;
 }
 
 /** The state in a report of the page; embed/messages.schema.json describes it. */
@@ -49,7 +60,7 @@ interface Copy {
   /** Grows with every change of what the platform should have. */
   revision: number;
   work: string;
-  /** Changes of this browser that `work` lacks, since it came from another device. */
+  /** Changes that `work` lacks: those of the spare, and this browser's own if `work` came from another device. */
   unmerged: Change[];
   /** The work that the platform is known to have had last. */
   delivered: string;
@@ -57,6 +68,12 @@ interface Copy {
   adopted: string;
   /** Never decreases. */
   score?: number;
+  /** The score that the platform is known to have had last. */
+  storedScore?: number;
+  /** Whether `work` goes into the spare, because another device was the holder at the last launch. */
+  isSecond?: boolean;
+  /** The base that the spare is still to get. */
+  nextBase?: string;
   hasReachedEnd?: boolean;
   interactions: Interaction[];
   /** The tab that committed last, whether that arrived, and whether it had the status `completed`. */

@@ -88,7 +88,7 @@ async fn close(page: &Page) -> Value {
     leave_tab(page).await;
     page.look(&format!("{LAST_TAB}.remove()")).await;
     assert_eq!(page.look("platform.faults").await, json!([]));
-    page.look("`${kept()['cmi.core.score.raw']} ${kept()['cmi.core.lesson_status']}`").await
+    page.look("`${kept()['cmi.core.score.raw'] ?? 'none'} ${kept()['cmi.core.lesson_status']}`").await
 }
 
 #[tokio::test]
@@ -163,7 +163,7 @@ async fn two_tabs_share_their_work_and_a_failed_commit_is_made_up_for() {
         answer(&page, "Mine.").await;
         until_warned(&page, "has not reached the course").await;
         page.picture("scorm-delayed").await;
-        assert_eq!(close(&page).await, "0 incomplete");
+        assert_eq!(close(&page).await, "none incomplete");
 
         page.look("platform.connection = 'up'").await;
         enter_last_tab(&page).await;
@@ -210,7 +210,7 @@ fn finally_all_awake(nodes) { nodes.all(|node| node.awake) }
         let exercise = Exercise::from_solution(&record, 20).expect("it has a blank");
         let page = upload(story, &exercise.fragment().to_string(), true).await;
         for (kept, typed, verdict, result) in [
-            ("", "this.awake = me > 1;", '✗', "0 incomplete"),
+            ("", "this.awake = me > 1;", '✗', "none incomplete"),
             ("me > 1", "this.awake = true;", '✓', "100 completed"),
         ] {
             launch(&page).await;
