@@ -92,8 +92,8 @@ parts! {
         apply: fn(&mut Model, Msg) -> Result<Effects, Missing> = Model::apply_any,
         fragment: fn(&Model, &Position) -> String = Model::fragment,
         code_in_editor: fn(&Model) -> Option<String> = Model::code_in_editor,
-        keep_protocol: fn(&Model, &str) = drafts::keep,
-        keep_sequence: fn(&Model, &str) = drafts::keep_sequence,
+        keep_protocol: fn(&mut Model, &dyn Storage, &str) = drafts::keep,
+        keep_sequence: fn(&mut Model, &dyn Storage, &str) = drafts::keep_sequence,
         serve_host: fn(&mut App, &Scope<App>) = App::serve_host,
         key: fn(&StageController, KeyAction, Option<GripName>, bool) = StageController::key,
         menu: fn(&StageController) -> Html = stage::overlay::opened,
@@ -174,9 +174,10 @@ parts! {
         missing: fn(&Goals, usize) -> Vec<String> = Goals::missing,
     }
 
-    /// Keeping a student's work. A lesson is shown before this arrives, and stored work is merged in then.
+    /// Keeping the user's work. A lesson or a run is shown before this arrives, and stored work is merged in then.
     WORK: Work = work in dialogs {
         keep: fn(&mut Model, &dyn Storage, bool) -> Effects = Model::keep_work,
+        keep_branches: fn(&mut Model, &dyn Storage) = Model::keep_branches,
         restore: fn(&mut Model, &str, bool) -> Effects = Model::restore_work,
         merge: fn(&mut Model, &str, &str) -> Effects = Model::merge_work,
         pack: fn(&mut Model) -> Option<String> = Model::pack_work,

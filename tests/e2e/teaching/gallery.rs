@@ -96,7 +96,7 @@ async fn the_same_seed_gives_the_same_run_another_seed_another_and_reset_the_fir
 }
 
 #[tokio::test]
-async fn the_course_remembers_what_was_opened_after_a_reload() {
+async fn the_course_goes_on_in_the_step_where_it_was_left() {
     tell("the-course", async |story| {
         let page = story.open("").await;
         page.click("crumb()").await;
@@ -104,16 +104,16 @@ async fn the_course_remembers_what_was_opened_after_a_reload() {
         page.click("button(/^Start the course$/)").await;
         page.until("its first lesson is open", "!dialog(/./) && /lesson=what-is-a-/.test(location.hash)")
             .await;
+        page.follow("#lesson=what-is-a-distributed-system/3").await;
+        page.until("the place is stored", "Object.values(localStorage).some((it) => it.includes('[2,0]'))")
+            .await;
 
         page.visit(&format!("{}?again", address())).await;
         page.click("crumb()").await;
-        page.until("the course can be continued", "button(/^Continue the course$/)").await;
-        page.click("button(/^Week 1 of 13 Next: The first cut/)").await;
-        let mark = "field(/^Opened: What is a distributed/)";
-        page.until("the first lesson is marked", &format!("{mark}?.checked")).await;
+        page.click("button(/^Week 1 of 13 Next: What is a distributed/)").await;
         page.picture("the-course").await;
-        page.click(mark).await;
-        page.until("nothing is marked", "button(/^Start the course$/)").await;
+        page.click("button(/^Continue the course$/)").await;
+        page.until("it is the third step", "/step 3 of/.test(all('.lesson-where')[0]?.textContent)").await;
     })
     .await;
 }

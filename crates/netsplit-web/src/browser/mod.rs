@@ -10,8 +10,12 @@ pub(crate) mod loading;
 pub mod panic_hook;
 pub mod size;
 pub mod slices;
+mod storage;
 pub(crate) mod window;
 pub(crate) mod zip;
+
+pub use storage::Storage;
+pub(crate) use storage::{LOCAL_STORAGE, TAB_STORAGE};
 
 use netsplit_words::say;
 use wasm_bindgen::JsCast;
@@ -113,47 +117,6 @@ pub fn set_language(code: &str) {
 pub(crate) fn is_framed() -> bool {
     web_sys::window()
         .is_some_and(|window| window.parent().ok().flatten().is_some_and(|parent| parent != window))
-}
-
-/// The value that this site has stored under a key, if storage is available.
-pub fn stored(key: &str) -> Option<String> {
-    storage()?.get_item(key).ok().flatten()
-}
-
-/// Stores a value for later visits. Returns whether the browser accepted it.
-pub fn store(key: &str, value: &str) -> bool {
-    storage().is_some_and(|storage| storage.set_item(key, value).is_ok())
-}
-
-/// A place that keeps texts for later visits.
-pub trait Storage {
-    /// The text under this key.
-    fn get(&self, key: &str) -> Option<String>;
-    /// Returns whether the text was accepted.
-    fn set(&self, key: &str, text: &str) -> bool;
-}
-
-/// The storage that all tabs of this site share.
-pub(crate) struct LocalStorage;
-
-impl Storage for LocalStorage {
-    fn get(&self, key: &str) -> Option<String> {
-        stored(key)
-    }
-
-    fn set(&self, key: &str, text: &str) -> bool {
-        store(key, text)
-    }
-}
-
-/// The storage of this tab, which outlives a reload.
-pub(crate) fn tab_storage() -> Option<web_sys::Storage> {
-    web_sys::window()?.session_storage().ok().flatten()
-}
-
-/// Sandboxes and privacy settings deny access.
-fn storage() -> Option<web_sys::Storage> {
-    web_sys::window()?.local_storage().ok().flatten()
 }
 
 /// A media query that can be watched for changes.

@@ -50,8 +50,7 @@ struct EarlierProps {
 #[component]
 fn EarlierLines(EarlierProps { app, .. }: &EarlierProps) -> Html {
     let earlier = app.read(|model| {
-        // An embedded page shares its storage with every student of that browser.
-        let drafts = (!model.options().embed).then(|| StoredDrafts::load(drafts::SEQUENCES));
+        let drafts = model.keeps_in_browser().then(|| StoredDrafts::load(drafts::SEQUENCES));
         model.earlier_lines(&drafts.unwrap_or_default())
     });
     let Some(text) = earlier else { return Html::default() };

@@ -6,16 +6,14 @@ use serde_json::{Value, json};
 
 use super::model::Model;
 use super::model::teaching::learning::Learning;
-use crate::browser;
+use crate::browser::{LOCAL_STORAGE, Storage};
 
 /// The keys of the lists in local storage.
 pub(crate) const PROTOCOLS: &str = "netsplit-protocols";
 pub(crate) const LESSONS: &str = "netsplit-lessons";
 pub(crate) const SEQUENCES: &str = "netsplit-sequences";
-/// A list keeps at least so many drafts. The one that was edited longest ago is dropped first.
-pub const ALWAYS_KEPT: usize = 20;
-/// It keeps more while they fit into so many bytes, which are hundreds of sequences.
-pub const ROOM: usize = 150_000;
+/// More cards would push the rest of the gallery out of view.
+const MOST_OFFERED_FIRST: usize = 12;
 
 /// A protocol, a lesson or a sequence as it was last edited.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,10 +25,9 @@ pub struct StoredDraft {
 }
 
 impl StoredDraft {
-    /// The protocol in the editor, if it belongs in the list. An embedded page shares its storage with all
-    /// other embeds of the site, so it keeps nothing; the edits that a lesson asks for are not the user's own.
+    /// The protocol in the editor, if it belongs in the list. The edits that a lesson asks for are not the user's own.
     pub fn of(model: &Model) -> Option<Self> {
-        if model.options().embed || model.lesson().is_some_and(Learning::shows_its_run) {
+        if !model.keeps_in_browser() || model.lesson().is_some_and(Learning::shows_its_run) {
             return None;
         }
         let fits = |code: &String| !code.trim().is_empty() && code.len() <= limits::FRAGMENT_BYTES;
@@ -38,15 +35,20 @@ impl StoredDraft {
         Some(Self { code, fragment: model.fragment(&Position::default()) })
     }
 
-    /// The sequence that is shown, if it belongs in the list. A first line alone would only push out real work.
+    /// The sequence that is shown, if it belongs in the list. A first line alone is no work yet.
     pub fn of_sequence(model: &Model) -> Option<Self> {
-        let text = model.sequence().filter(|_| !model.options().embed)?.text();
+        let text = model.sequence().filter(|_| model.keeps_in_browser())?.text();
         let fits = text.trim().contains('\n') && text.len() <= limits::FRAGMENT_BYTES;
         fits.then(|| Self { code: text.to_owned(), fragment: model.fragment(&model.sides().position()) })
     }
+
+    /// The packed exercise that this is an attempt at, if it is one.
+    fn exercise(&self) -> Option<&str> {
+        self.fragment.split('&').find_map(|item| item.strip_prefix("exercise="))
+    }
 }
 
-/// The list, most recently edited first.
+/// The list, most recently edited first. Only the user removes a draft.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StoredDrafts(Vec<StoredDraft>);
 
@@ -69,6 +71,21 @@ impl StoredDrafts {
         self.0.iter().enumerate().filter(is_first).map(|(_, own)| own).collect()
     }
 
+    /// The drafts to offer first, and the others: earlier attempts at an exercise, and whatever is beyond a screenful.
+    pub fn latest_and_earlier(&self) -> (Vec<&StoredDraft>, Vec<&StoredDraft>) {
+        let (mut latest, mut earlier) = (Vec::<&StoredDraft>::new(), Vec::new());
+        for draft in self.all() {
+            let has_later =
+                draft.exercise().is_some() && latest.iter().any(|it| it.exercise() == draft.exercise());
+            if has_later || latest.len() == MOST_OFFERED_FIRST {
+                earlier.push(draft);
+            } else {
+                latest.push(draft);
+            }
+        }
+        (latest, earlier)
+    }
+
     /// Whether it has a draft with this text.
     pub(crate) fn has(&self, code: &str) -> bool {
         self.0.iter().any(|own| own.code == code)
@@ -77,17 +94,7 @@ impl StoredDrafts {
     /// Puts a draft first.
     pub fn add(&mut self, draft: StoredDraft) {
         self.remove(&draft.code);
-        self.put_first(draft);
-    }
-
-    fn put_first(&mut self, draft: StoredDraft) {
         self.0.insert(0, draft);
-        let mut bytes = 0;
-        let fitting = self.0.iter().take_while(|own| {
-            bytes += own.code.len() + own.fragment.len();
-            bytes <= ROOM
-        });
-        self.0.truncate(fitting.count().max(ALWAYS_KEPT));
     }
 
     /// Removes the draft with this text.
@@ -104,39 +111,46 @@ impl StoredDrafts {
             self.0.remove(own);
         }
         // A text that equals an older one for one keystroke must not take its place.
-        self.put_first(edited);
+        self.0.insert(0, edited);
     }
 
     /// The stored list; empty if storage is unavailable.
     pub(crate) fn load(key: &str) -> Self {
-        browser::stored(key).map(|json| Self::from_json(&json)).unwrap_or_default()
+        Self::read(&LOCAL_STORAGE, key)
+    }
+
+    pub(crate) fn read(storage: &dyn Storage, key: &str) -> Self {
+        storage.get(key).map(|json| Self::from_json(&json)).unwrap_or_default()
     }
 
     /// Changes the stored list, which another tab may have changed too. Returns whether it was stored.
     pub(crate) fn update(key: &str, change: impl FnOnce(&mut Self)) -> bool {
         let mut list = Self::load(key);
         change(&mut list);
-        browser::store(key, &list.to_json())
+        LOCAL_STORAGE.set(key, &list.to_json())
     }
 }
 
 /// Stores the protocol in the editor, whose script was `before` until the last edit.
-pub(crate) fn keep(model: &Model, before: &str) {
-    store(PROTOCOLS, before, StoredDraft::of(model));
+pub fn keep(model: &mut Model, storage: &dyn Storage, before: &str) {
+    if let Some(edited) = StoredDraft::of(model) {
+        model.note_stored(store(storage, PROTOCOLS, before, edited));
+    }
 }
 
 /// Stores the sequence that is shown, unless its text is still `before`.
-pub(crate) fn keep_sequence(model: &Model, before: &str) {
-    if model.sequence().is_some_and(|sequence| sequence.text() != before) {
-        store(SEQUENCES, before, StoredDraft::of_sequence(model));
+pub(crate) fn keep_sequence(model: &mut Model, storage: &dyn Storage, before: &str) {
+    if model.sequence().is_some_and(|sequence| sequence.text() != before)
+        && let Some(edited) = StoredDraft::of_sequence(model)
+    {
+        model.note_stored(store(storage, SEQUENCES, before, edited));
     }
 }
 
-fn store(key: &str, before: &str, edited: Option<StoredDraft>) {
-    if let Some(edited) = edited {
-        // A warning on every keystroke would not help where storage is denied; the link has the text.
-        let _stored = StoredDrafts::update(key, |list| list.note_edit(before, edited));
-    }
+fn store(storage: &dyn Storage, key: &str, before: &str, edited: StoredDraft) -> bool {
+    let mut list = StoredDrafts::read(storage, key);
+    list.note_edit(before, edited);
+    storage.set(key, &list.to_json())
 }
 
 /// Whether the text that is unchanged at the start and at the end is at least half of `before`.

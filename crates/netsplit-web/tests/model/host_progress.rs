@@ -166,6 +166,17 @@ fn the_data_of_a_released_package_opens_whole() {
 }
 
 #[test]
+fn a_package_with_a_corrected_title_opens_the_work_on_the_one_before() {
+    let text = asking(&["Why?"]);
+    let mut first = Visit::new(&link_to(&text), SCORM, &Value::Null);
+    cause_an_election(&mut first.model);
+    answer(&mut first.model, 0, "Mine.");
+    let retitled = link_to(&text.replace("A leader alone", "The lonely leader"));
+    let second = Visit::new(&retitled, SCORM, &json!({ "work": first.work(), "turn": 1 })).model;
+    assert_eq!((answers(&second), learning(&second).points()), (vec!["Mine."], (1, 1)));
+}
+
+#[test]
 fn a_package_takes_what_another_tab_has_changed_and_keeps_its_own_changes() {
     let link = link_to(&asking(&["Why?", "How?"]));
     let work = Visit::work;

@@ -1,46 +1,20 @@
 //! A student's work outlives reloads, other tabs and edits of the lesson.
 
-use std::cell::{Cell, RefCell};
-use std::collections::BTreeMap;
-
 use netsplit_web::browser::Storage;
 use netsplit_web::state::model::Model;
 use netsplit_web::state::model::teaching::change::LessonChange;
+use netsplit_web::state::model::teaching::not_kept::NotKept;
 use netsplit_web::state::msg::{Msg, Origin};
 use proptest::prelude::{ProptestConfig, any, prop, proptest};
 
-use crate::lessons::{learning, opened, settle};
+use crate::browser::Browser;
+use crate::lessons::learning;
 use crate::student::{
     EXAMPLE, answer, answers, asking, cause_an_election, change, counted, link_to, predict, predictions,
     sheet_of,
 };
 
-#[derive(Default)]
-struct Browser {
-    items: RefCell<BTreeMap<String, String>>,
-    is_full: Cell<bool>,
-}
-
-impl Storage for Browser {
-    fn get(&self, key: &str) -> Option<String> {
-        self.items.borrow().get(key).cloned()
-    }
-
-    fn set(&self, key: &str, text: &str) -> bool {
-        (!self.is_full.get())
-            .then(|| self.items.borrow_mut().insert(key.to_owned(), text.to_owned()))
-            .is_some()
-    }
-}
-
 impl Browser {
-    fn open(&self, link: &str) -> Model {
-        let mut tab = opened(link, "", true);
-        tab.keep_work(self, false);
-        settle(&mut tab);
-        tab
-    }
-
     /// A browser in which the example got a wrong prediction, its goal, and an answer to its first question.
     fn after_work_on(text: &str) -> (Self, Model) {
         let browser = Self::default();
@@ -80,6 +54,84 @@ fn a_reload_returns_to_the_beat() {
         0,
         "the link to a step opens its beginning"
     );
+}
+
+#[test]
+fn a_lesson_without_a_step_goes_on_where_it_was_left() {
+    let place = |tab: &Model| (learning(tab).step(), learning(tab).beats().1);
+    let browser = Browser::default();
+    let mut tab = browser.open("#lesson=cap");
+    browser.send(&mut tab, Msg::Lesson(LessonChange::Step(1)));
+    browser.send(&mut tab, Msg::Lesson(LessonChange::Beat(2)));
+    assert_eq!(place(&browser.open("#lesson=cap")), (1, 2));
+    for link in ["#lesson=clocks", "#lesson=cap", "#lesson=cap"] {
+        browser.send(&mut tab, Msg::Open(link.to_owned(), Origin::Inside));
+    }
+    assert_eq!(place(&tab), (1, 2));
+    browser.send(&mut tab, Msg::Open("#lesson=cap".to_owned(), Origin::Address));
+    assert_eq!(place(&tab), (0, 0), "the browser's Back button reaches the beginning");
+}
+
+#[test]
+fn a_student_who_has_begun_is_not_moved_when_the_stored_place_arrives() {
+    let browser = Browser::default();
+    browser.open("#lesson=first-cut/2");
+    let mut tab = crate::lessons::opened("#lesson=first-cut", "", true);
+    answer(&mut tab, 0, "Mine.");
+    tab.keep_work(&browser, false);
+    assert_eq!(learning(&tab).step(), 0);
+}
+
+#[test]
+fn an_embedded_lesson_is_kept_in_the_browser_unless_its_host_keeps_it() {
+    let link = link_to(&asking(&["Why?"]));
+    for (query, host, is_kept) in [
+        ("?embed=1", Err(NotKept::Unanswered), true),
+        ("?embed=1", Err(NotKept::Refused), true),
+        ("?embed=1", Ok(()), false),
+        ("?embed=1&scorm=1", Err(NotKept::Refused), false),
+    ] {
+        let browser = Browser::default();
+        let mut page = browser.embed(&link, query, host);
+        predict(&mut page, 0);
+        browser.send(&mut page, Msg::Lesson(LessonChange::Step(1)));
+        assert_eq!(browser.keys().is_empty(), !is_kept, "{query} {host:?}");
+        if is_kept {
+            let after = browser.embed(&link, query, host);
+            assert_eq!((counted(&after), learning(&after).step()), (Some((0, Some(1))), 1));
+            assert_eq!(after.warning_about_work(), None);
+        }
+    }
+}
+
+#[test]
+fn a_host_that_has_kept_the_work_and_then_refuses_it_causes_a_warning() {
+    let browser = Browser::default();
+    let mut page = browser.embed("#lesson=first-cut", "?embed=1", Ok(()));
+    page.hear_of_keeping(Err(NotKept::Refused));
+    page.keep_work(&browser, false);
+    assert_eq!(
+        (page.warning_about_work(), browser.keys().len()),
+        (Some("The course does not keep your work."), 0)
+    );
+}
+
+#[test]
+fn work_survives_a_new_title_but_goes_to_no_other_student_or_lesson() {
+    let text = asking(&["Why?"]);
+    let (browser, _) = Browser::after_work_on(&text);
+    let retitled = text.replace("A leader alone", "The lonely leader");
+    let after = browser.open(&link_to(&retitled));
+    assert_eq!(
+        (counted(&after), answers(&after), learning(&after).points()),
+        (Some((0, Some(1))), vec!["Because."], (1, 1))
+    );
+    assert!(!sheet_of(&after).contains("own-a-leader-alone"), "the proof names the lesson");
+    assert_eq!(answers(&browser.open(&(link_to(&retitled) + "&student=bob"))), [""]);
+    let other =
+        asking(&["How?"]).replace("A leader alone", "Week 4").replace("say = \"One\"", "say = \"None\"");
+    let other = browser.open(&link_to(&other));
+    assert_eq!((learning(&other).step(), learning(&other).points().0), (0, 0));
 }
 
 #[test]
@@ -222,4 +274,13 @@ fn released_work_opens_with_its_own_seed_before_and_after_an_id_is_entered() {
         proofs(include_str!("../../../../tests/saved_work/65e1c6b/sheet-ada.md"))
     );
     assert!(answers(&tab)[0].starts_with("Any two majorities"));
+}
+
+#[test]
+fn released_work_opens_under_a_corrected_title() {
+    let stored = include_str!("../../../../tests/saved_work/65e1c6b/storage.json");
+    let browser = Browser { items: serde_json::from_str(stored).expect("it is JSON"), ..Browser::default() };
+    let tab = browser.open(&link_to(&PERSONAL.replacen("title = \"", "title = \"Week 3: ", 1)));
+    assert!(answers(&tab)[0].starts_with("Any two majorities"));
+    assert_eq!((counted(&tab), learning(&tab).points()), (Some((1, Some(1))), (2, 2)));
 }

@@ -6,6 +6,7 @@ mod asking;
 #[path = "../browser/bad_links.rs"]
 mod bad_links;
 mod both_runs;
+mod browser;
 mod code;
 mod comparing;
 mod course_progress;
@@ -21,6 +22,8 @@ mod grading;
 mod host_actions;
 mod host_progress;
 mod judging;
+mod kept_branches;
+mod kept_edits;
 mod kept_work;
 mod knobs;
 mod lab_gestures;

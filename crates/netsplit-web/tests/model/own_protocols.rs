@@ -1,9 +1,11 @@
 //! The list of the protocols that the user has edited.
 
-use netsplit_web::state::drafts::{ALWAYS_KEPT, ROOM, StoredDraft, StoredDrafts};
+use netsplit_web::state::drafts::{StoredDraft, StoredDrafts};
 use netsplit_web::state::model::{Model, cold_start};
 use netsplit_web::state::msg::Msg;
 use netsplit_web::state::options::Options;
+
+use crate::browser::Browser;
 
 const STARTER: &str = "#scenario=script/new-protocol";
 const RING: &str = "// Token ring\nfn start() { this.passes = 0; }";
@@ -46,7 +48,7 @@ fn starting_over_keeps_the_earlier_protocol() {
 }
 
 #[test]
-fn embedded_pages_and_lessons_keep_nothing() {
+fn a_page_that_waits_for_its_host_and_a_lesson_add_nothing() {
     let mut list = StoredDrafts::default();
     edit(&mut cold_start(STARTER, Options::parse("?embed=1"), false), &mut list, RING);
     edit(&mut page("#lesson=agreement"), &mut list, RING);
@@ -54,14 +56,29 @@ fn embedded_pages_and_lessons_keep_nothing() {
 }
 
 #[test]
-fn the_list_is_bounded_and_survives_foreign_data() {
-    for (bytes, kept) in [(ROOM / 3, ALWAYS_KEPT), (ROOM / 100, 100)] {
-        let mut list = StoredDrafts::from_json("{\"not\": \"a list\"}");
-        for number in 0..=kept {
-            list.add(StoredDraft { code: format!("{number:03}"), fragment: "#".repeat(bytes - 3) });
-        }
-        assert_eq!((list.all().len(), list.all()[kept - 1].code.as_str()), (kept, "001"));
+fn the_list_drops_no_draft_and_survives_foreign_data() {
+    let mut list = StoredDrafts::from_json("{\"not\": \"a list\"}");
+    for number in 0..50 {
+        list.note_edit("", StoredDraft { code: format!("{number:03}"), fragment: "#".repeat(10_000) });
     }
+    let list = StoredDrafts::from_json(&list.to_json());
+    let (latest, earlier) = list.latest_and_earlier();
+    assert_eq!((latest.len(), earlier.len(), earlier[37].code.as_str()), (12, 38, "000"));
+}
+
+#[test]
+fn full_storage_is_reported_once_and_keeps_its_drafts() {
+    let browser = Browser::default();
+    let mut model = page(STARTER);
+    browser.type_code(&mut model, RING);
+    let before = browser.items.borrow().clone();
+    browser.is_full.set(true);
+    browser.type_code(&mut model, "// Another");
+    let notice = model.ui().shown_notice().expect("it warns").clone();
+    assert!(notice.text.contains("blocked or full"));
+    model.update(Msg::Dismiss(notice.id));
+    browser.type_code(&mut model, "// Another one");
+    assert_eq!((model.ui().shown_notice(), &*browser.items.borrow()), (None, &before));
 }
 
 #[test]

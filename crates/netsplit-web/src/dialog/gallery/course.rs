@@ -8,6 +8,7 @@ use yew::prelude::{Callback, Component, Context, Html, MouseEvent, html};
 
 use super::entry::Entry;
 use super::{GalleryProps, exercises};
+use crate::browser::LOCAL_STORAGE;
 use crate::state::course_progress::{self, CourseProgress};
 use crate::state::msg::{Msg, Origin};
 use crate::widgets::button::{ButtonStyle, button};
@@ -28,9 +29,9 @@ pub(super) struct CourseSection {
 pub(super) enum CourseMsg {
     /// Shows or hides the weeks.
     Fold,
-    /// Marks an item as opened or not.
+    /// Marks an item as done or not.
     Mark(Item, bool),
-    /// Marks an item and opens it.
+    /// Opens an item, from which the course then goes on.
     Open(Item),
     /// Discards the progress, or restores what was just discarded.
     StartOver,
@@ -41,7 +42,7 @@ impl Component for CourseSection {
     type Properties = GalleryProps;
 
     fn create(_ctx: &Context<Self>) -> Self {
-        let progress = CourseProgress::load().unwrap_or_default();
+        let progress = CourseProgress::load(&LOCAL_STORAGE).unwrap_or_default();
         Self { progress, discarded: None, unfolded: None, is_refused: false }
     }
 
@@ -51,9 +52,9 @@ impl Component for CourseSection {
                 let current = self.progress.upcoming().map_or(0, |(week, _)| week);
                 self.unfolded = self.unfolded.is_none().then_some(current);
             }
-            CourseMsg::Mark(item, is_opened) => self.mark(item, is_opened),
+            CourseMsg::Mark(item, is_done) => self.change(&|progress| progress.set(item, is_done)),
             CourseMsg::Open(item) => {
-                self.mark(item, true);
+                self.change(&|progress| progress.open(item));
                 let app = &ctx.props().app;
                 match entry(item) {
                     Some(entry) => app.send(Msg::Open(entry.fragment(), Origin::Inside)),
@@ -65,7 +66,7 @@ impl Component for CourseSection {
                     Some(discarded) => self.progress = discarded,
                     None => self.discarded = Some(std::mem::take(&mut self.progress)),
                 }
-                self.is_refused = !self.progress.store();
+                self.is_refused = !self.progress.store(&LOCAL_STORAGE);
             }
         }
         true
@@ -90,14 +91,14 @@ impl Component for CourseSection {
 }
 
 impl CourseSection {
-    fn mark(&mut self, item: Item, is_opened: bool) {
+    fn change(&mut self, change: &dyn Fn(&mut CourseProgress)) {
         // Another tab may have made progress since the gallery opened.
-        if let Some(stored) = CourseProgress::load().filter(|_| !self.is_refused) {
+        if let Some(stored) = CourseProgress::load(&LOCAL_STORAGE).filter(|_| !self.is_refused) {
             self.progress = stored;
         }
-        self.progress.set(item, is_opened);
+        change(&mut self.progress);
         self.discarded = None;
-        self.is_refused = !self.progress.store();
+        self.is_refused = !self.progress.store(&LOCAL_STORAGE);
     }
 
     fn head(&self, ctx: &Context<Self>) -> Html {
@@ -149,7 +150,7 @@ impl CourseSection {
     fn week(&self, ctx: &Context<Self>, number: usize, week: &Week, is_open: bool) -> Html {
         let done = week.items.iter().filter(|item| self.progress.has(**item)).count();
         let heading = say!("Week {week}: {title}", week = number, title = told(week.title));
-        let count = say!("{done} of {all} opened", done = done, all = week.items.len());
+        let count = say!("{done} of {all} done", done = done, all = week.items.len());
         html! {
             <details open={is_open}>
                 <summary>{ heading }{ " " }<small>{ count }</small></summary>
@@ -162,7 +163,7 @@ impl CourseSection {
     fn item(&self, ctx: &Context<Self>, item: Item) -> Html {
         let checked = self.progress.has(item);
         let onchange = ctx.link().callback(move |_: Event| CourseMsg::Mark(item, !checked));
-        let label = say!("Opened: {title}", title = title(item));
+        let label = say!("Done: {title}", title = title(item));
         let kind = match item.kind {
             Kind::Lesson => say!("Lesson"),
             Kind::Scenario => say!("Scenario"),

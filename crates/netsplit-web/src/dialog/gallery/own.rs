@@ -52,10 +52,17 @@ fn Section(props: &Props) -> Html {
     if shown.all().is_empty() || props.app.read(|model| model.options().embed) {
         return Html::default();
     }
+    let (latest, earlier) = shown.latest_and_earlier();
+    let cards = |drafts: &[&StoredDraft]| {
+        html! { <ul class="cards">{ for drafts.iter().map(|own| draw(props, own, &stored)) }</ul> }
+    };
     html! {
         <section class="topic">
             <h3>{ props.title }</h3>
-            <ul class="cards">{ for shown.all().iter().map(|own| draw(props, own, &stored)) }</ul>
+            { cards(&latest) }
+            if !earlier.is_empty() {
+                <details class="earlier-drafts"><summary>{ say!("Earlier drafts") }</summary>{ cards(&earlier) }</details>
+            }
         </section>
     }
 }

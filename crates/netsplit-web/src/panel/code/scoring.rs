@@ -20,6 +20,8 @@ struct Props {
     text: String,
     /// The code that has earned the point, if the editor has other code.
     passed: Option<String>,
+    /// Whether the code in the editor has passed, perhaps on an earlier visit.
+    is_solved: bool,
     warning: Option<String>,
     is_embedded: bool,
 }
@@ -29,14 +31,16 @@ pub(super) fn draw(app: &AppHandle, model: &Model, text: &str) -> Option<Html> {
     let exercise = model.sides().exercise()?.clone();
     let warning = model.warning_about_work().filter(|_| is_embedded).map(str::to_owned);
     let passed = model.solution().map(|it| it.code.clone()).filter(|code| code != text);
+    let is_solved = passed.is_none() && model.solution().is_some();
     let key = exercise_key(&exercise);
-    let props = Props { app: app.clone(), exercise, text: text.to_owned(), passed, warning, is_embedded };
+    let props =
+        Props { app: app.clone(), exercise, text: text.to_owned(), passed, is_solved, warning, is_embedded };
     Some(html! { <Scoring {key} ..props /> })
 }
 
 #[component]
 fn Scoring(props: &Props) -> Html {
-    let Props { app, exercise, text, passed, warning, is_embedded } = props.clone();
+    let Props { app, exercise, text, passed, is_solved, warning, is_embedded } = props.clone();
     // An edit ends the check, and withdraws its verdict.
     let asked = use_state(|| None);
     let checked = (*asked).clone().filter(|it| *it == text);
@@ -48,7 +52,7 @@ fn Scoring(props: &Props) -> Html {
     .pop();
     let solved = app.sends(Msg::Solved(Solution { exercise: exercise_key(&exercise), code: text.clone() }));
     use_effect_with(grade.as_ref().is_some_and(|it| it.has_passed), move |has_passed| {
-        if *has_passed && is_embedded {
+        if *has_passed {
             solved.emit(());
         }
     });
@@ -61,6 +65,7 @@ fn Scoring(props: &Props) -> Html {
             let runs = exercise.runs() + exercise.sizes().iter().map(|size| size.runs).sum::<u64>();
             say!("Trying it in over {runs} runs with faults. Keep this panel open…", runs)
         }
+        None if is_solved => say!("✓ Your solution passes.").to_owned(),
         None => String::new(),
     };
     let is_busy = is_asked && grade.is_none();

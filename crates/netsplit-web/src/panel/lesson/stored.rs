@@ -2,7 +2,7 @@
 
 use netsplit_scenarios::lesson::own::OwnLesson;
 
-use crate::browser;
+use crate::browser::{Storage, TAB_STORAGE};
 use crate::state::drafts::{LESSONS, StoredDraft, StoredDrafts};
 
 /// Set while this tab has the editor open.
@@ -24,9 +24,9 @@ pub(super) fn draft_of(own: &OwnLesson) -> Option<String> {
 
 pub(super) fn set_editing(is_editing: bool) {
     // Without it, a reload closes the editor, and the gallery still has the draft.
-    let _stored = browser::tab_storage().map(|tab| tab.set_item(IS_EDITING, &is_editing.to_string()));
+    let _stored = TAB_STORAGE.set(IS_EDITING, &is_editing.to_string());
 }
 
 pub(super) fn was_editing() -> bool {
-    browser::tab_storage().and_then(|tab| tab.get_item(IS_EDITING).ok()?).as_deref() == Some("true")
+    TAB_STORAGE.get(IS_EDITING).as_deref() == Some("true")
 }

@@ -12,7 +12,9 @@ impl App {
     /// Starts the session, handles the host's requests, and reports changes to it.
     pub(crate) fn serve_host(&mut self, link: &Scope<Self>) {
         let begin = || self.handle.read(|model| HostSession::begin(model, &link.callback(Wake::HostSession)));
-        let Some(mut visit) = self.visit.take().or_else(begin) else { return };
+        let Some(mut visit) = self.visit.take().or_else(begin) else {
+            return self.handle.write(|model| model.hear_of_keeping(Err(NotKept::Unanswered)));
+        };
         if let Err(part) = self.hear_host(&mut visit) {
             loading::request(part);
         }

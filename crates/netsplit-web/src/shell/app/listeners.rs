@@ -68,7 +68,8 @@ pub(super) fn listen(app: &AppHandle, link: &Scope<App>) -> Listeners {
     let is_embedded = app.read(|model| model.options().embed);
     if is_embedded {
         listeners.visit(&window, link);
-    } else {
+    }
+    {
         let link = link.clone();
         listeners.add(&window, "storage", move |_| link.send_message(Wake::Stored));
     }

@@ -18,7 +18,7 @@ use crate::browser::address::{self, AddressBar};
 use crate::browser::delayed_task::DelayedTask;
 use crate::browser::frame::{self, Again, FrameLoop};
 use crate::browser::frame_schedule::{Frame, FrameSchedule};
-use crate::browser::{self, language, loading};
+use crate::browser::{self, LOCAL_STORAGE, TAB_STORAGE, language, loading};
 use crate::embed::host_session::{HostSession, HostSessionEvent};
 use crate::embed::inline;
 use crate::parts::{CONTROLS, WORK};
@@ -154,11 +154,12 @@ impl Component for App {
             Wake::Say | Wake::Stored => {}
             Wake::HostSession(event) => self.from_host.push_back(event),
         }
-        self.keep_work(has_storage_changed);
         let has_host = self.is_rendered && self.handle.read(|model| model.options().embed);
         if has_host && let Ok(controls) = CONTROLS.get() {
             (controls.serve_host)(self, ctx.link());
         }
+        // The host may just have turned out to keep nothing.
+        self.keep_work(has_storage_changed);
         let layout = self.handle.read(Model::layout);
         if std::mem::replace(&mut self.layout, layout) != layout {
             style::apply(&layout);
@@ -251,10 +252,10 @@ impl App {
             self.handle.read(|model| Some(model.sequence().filter(|_| may_edit)?.text().to_owned()));
         let effects = self.handle.write(|model| model.update(msg));
         if let (Some(old_text), Ok(controls)) = (old_text, CONTROLS.get()) {
-            self.handle.read(|model| (controls.keep_sequence)(model, &old_text));
+            self.handle.write(|model| (controls.keep_sequence)(model, &LOCAL_STORAGE, &old_text));
         }
         if let (Some(old_code), Ok(controls)) = (old_code, CONTROLS.get()) {
-            self.handle.read(|model| (controls.keep_protocol)(model, &old_code));
+            self.handle.write(|model| (controls.keep_protocol)(model, &LOCAL_STORAGE, &old_code));
         }
         if before.is_some() && before != self.handle.read(dialog) {
             // Close the dialog before it is removed, so that the focus returns to where it was.
@@ -263,14 +264,11 @@ impl App {
         self.perform(effects);
     }
 
-    /// An embedded page shares its storage with every student of that browser, so it leaves the work to its host.
     fn keep_work(&mut self, has_changed: bool) {
-        if let Ok(part) = WORK.get()
-            && !self.handle.read(|model| model.options().embed)
-        {
-            let effects = self.handle.write(|model| (part.keep)(model, &browser::LocalStorage, has_changed));
-            self.perform(effects);
-        }
+        let Ok(part) = WORK.get() else { return };
+        self.handle.write(|model| (part.keep_branches)(model, &TAB_STORAGE));
+        let effects = self.handle.write(|model| (part.keep)(model, &LOCAL_STORAGE, has_changed));
+        self.perform(effects);
     }
 
     fn perform(&mut self, effects: Effects) {

@@ -23,6 +23,7 @@ pub mod sequence;
 mod setting_up;
 mod sides;
 mod sites;
+mod storing;
 mod storytelling;
 pub mod teaching;
 pub mod ui;
@@ -72,6 +73,7 @@ pub struct Model {
     left_labs: Vec<(Lab, Session)>,
     met: Vec<GoalMet>,
     keeping: teaching::keeping::Keeping,
+    storing: storing::Storing,
     /// Oldest first.
     solutions: Vec<Solution>,
     playback: Playback,
@@ -94,6 +96,18 @@ pub struct Effects {
     pub address: Address,
     /// The theme changed.
     pub theme: bool,
+}
+
+impl Effects {
+    /// Both these effects and the others.
+    fn and(self, other: Self) -> Self {
+        Self {
+            frames: self.frames || other.frames,
+            link: self.link || other.link,
+            address: self.address.max(other.address),
+            theme: self.theme || other.theme,
+        }
+    }
 }
 
 /// How to update the address bar.

@@ -53,6 +53,7 @@ pub fn cold_start(fragment: &str, options: Options, still: bool) -> Model {
         left_labs: Vec::new(),
         met: Vec::new(),
         keeping: Default::default(),
+        storing: Default::default(),
         solutions: Vec::new(),
         ui: Ui::opened(&options),
         options,
@@ -107,6 +108,7 @@ impl Model {
         if !effects.link && self.ui.next_notice != notices {
             self.ui.note_refused_link(text);
         }
+        self.storing.may_have_branches = effects.link && matches!(origin, Origin::Start | Origin::Address);
         Ok(effects)
     }
 
@@ -275,6 +277,7 @@ impl Model {
             self.leave_lesson_run(before);
         }
         self.sides.versus = versus;
+        self.storing.may_have_draft = true;
         self.runs += 1;
         self.telling = super::announcements::Announcer::default();
         self.ui.forget_run(self.sides.active.record());

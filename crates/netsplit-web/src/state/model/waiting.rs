@@ -4,7 +4,7 @@
 use netsplit_parts::Missing;
 
 use super::{Effects, Model, Ui};
-use crate::parts::{CHECKERS, CONTROLS, DIALOGS, GOALS, LAB, SEQUENCES, WRITING};
+use crate::parts::{CHECKERS, CONTROLS, DIALOGS, GOALS, LAB, SEQUENCES, WORK, WRITING};
 use crate::state::msg::{Msg, Origin};
 
 impl Msg {
@@ -46,6 +46,8 @@ impl Model {
             .chain(self.import.as_ref().and_then(|import| import.judge.missing()))
             .chain(SEQUENCES.get().err().filter(|_| self.has_lesson_sequence()))
             .chain(WRITING.get().err().filter(|_| controls.is_none() && self.sequence().is_some()))
+            // A figure loads only what it asks for.
+            .chain(WORK.get().err().filter(|_| controls.is_none() && self.sequence().is_some()))
             .chain(goals)
             .chain(parting)
             .collect()

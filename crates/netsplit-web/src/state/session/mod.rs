@@ -7,6 +7,7 @@ mod found;
 mod linking;
 mod naming;
 mod script;
+mod stored;
 mod tree;
 mod undo;
 
@@ -49,6 +50,7 @@ pub struct Session {
     /// The exercise in `unknown`. It is read on first use, which keeps that code out of the main module.
     exercise: OnceCell<Option<Box<Result<Exercise, ExerciseError>>>>,
     layout: Layout,
+    stored: stored::Stored,
 }
 
 /// The name of the branch that a link opens.
@@ -69,6 +71,7 @@ impl Session {
             unknown,
             exercise: OnceCell::new(),
             layout,
+            stored: stored::Stored::default(),
         })
     }
 
@@ -108,6 +111,7 @@ impl Session {
             unknown: Vec::new(),
             exercise: OnceCell::new(),
             layout: self.layout.following(&branch.record),
+            stored: stored::Stored::default(),
         })
     }
 
@@ -269,6 +273,7 @@ impl Session {
     /// Updates the layout and the branch names after records have changed or another one is shown.
     fn follow_records(&mut self) {
         self.layout = self.layout.following(self.record());
+        self.stored.is_outdated = true;
         self.branches.name_by_difference(&self.opened, told(FIRST_NAME));
     }
 
@@ -277,6 +282,7 @@ impl Session {
         let name: String = name.trim().chars().take(naming::LONGEST_NAME).collect();
         if let Some(branch) = self.branches.get_mut(id).filter(|_| !name.is_empty()) {
             (branch.name, branch.named) = (name, true);
+            self.stored.is_outdated = true;
         }
     }
 

@@ -28,6 +28,16 @@ impl Branches {
         Self { list: vec![first], current, next }
     }
 
+    /// Puts the only branch into a list of others, at this position.
+    pub(super) fn join(&mut self, mut others: Vec<Branch>, position: usize, id: BranchId) {
+        self.list.iter_mut().for_each(|only| only.id = id);
+        let after = others.split_off(position.min(others.len()));
+        self.list.splice(..0, others);
+        self.list.extend(after);
+        self.current = id;
+        self.next = self.list.iter().map(|branch| branch.id.0.saturating_add(1)).max().unwrap_or_default();
+    }
+
     /// All branches.
     pub(super) fn all(&self) -> &[Branch] {
         &self.list

@@ -21,14 +21,19 @@ pub(super) struct Version {
 }
 
 impl OpenSequence {
+    /// The text before any change.
+    pub(crate) fn opened_text(&self) -> &str {
+        &self.earlier.first().unwrap_or(&self.current).text
+    }
+
     /// Letters that are typed into one line are undone together.
     pub(super) fn type_text(&mut self, model: &mut Model, typed: Version) -> Effects {
         if typed.text == self.text() {
             return self.change(model, SequenceChange::Cursor(typed.cursor));
         }
         let lines = |text: &str| text.split('\n').count();
-        if self.typing.is_some() && typed.cursor == self.cursor() && lines(&typed.text) == lines(self.text())
-        {
+        let is_typing = self.typing.is_some() && !self.earlier.is_empty();
+        if is_typing && typed.cursor == self.cursor() && lines(&typed.text) == lines(self.text()) {
             self.current = typed;
         } else {
             self.remember(typed);
@@ -122,7 +127,8 @@ impl OpenSequence {
 
     fn remember(&mut self, new: Version) {
         if self.earlier.len() == MOST_VERSIONS {
-            self.earlier.remove(0);
+            // The text that was opened stays.
+            self.earlier.remove(1);
         }
         self.earlier.push(std::mem::replace(&mut self.current, new));
         self.undone.clear();

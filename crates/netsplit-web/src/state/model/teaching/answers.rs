@@ -40,6 +40,11 @@ impl Keys {
     pub(crate) fn at(&self, spot: Spot) -> &str {
         self.questions.get(&spot).map_or("", String::as_str)
     }
+
+    /// Whether a question or a prediction of the lesson has this key.
+    pub(super) fn has(&self, key: &str) -> bool {
+        self.questions.values().any(|it| it == key)
+    }
 }
 
 /// An answer to a prediction.
@@ -95,7 +100,7 @@ impl Learning {
     /// The answers to questions that have been reworded or removed.
     pub(crate) fn outdated_answers(&self) -> impl Iterator<Item = &str> {
         let answers = self.work.get().answers.iter().filter(|(_, text)| !text.is_empty());
-        answers.filter(|(key, _)| !self.keys.questions.values().any(|it| it == *key)).map(|(_, text)| &**text)
+        answers.filter(|(key, _)| !self.keys.has(key)).map(|(_, text)| &**text)
     }
 
     /// The name or id for the answer sheet.
@@ -176,7 +181,7 @@ impl Learning {
                 if proof.edition != self.keys.edition
                     && let Some(at) = self.when_met(&goal, &proof.link)
                 {
-                    self.prove(&goal, at, proof.link);
+                    self.prove(&goal, at, self.with_own_name(proof.link));
                 }
             }
         }

@@ -1,25 +1,34 @@
 //! Keeps a student's work in the browser's storage or with the host of an embedded page, and says when that fails.
 
+use std::collections::BTreeMap;
+
+use netsplit_scenarios::gallery::course_plan::Kind;
 use netsplit_words::say;
 
-use super::super::{Effects, Model};
+use super::super::{Effects, Model, storing};
 use super::learning::Learning;
 use super::not_kept::NotKept;
 use super::stored_work::{StoredWork, Unreadable};
-use super::work::WorkingCopy;
+use super::work::{Work, WorkingCopy};
 use crate::browser::Storage;
 use crate::parts::WORK;
+use crate::state::course_progress;
 use crate::state::msg::{Msg, Origin};
 
 /// The characters that SCORM 1.2 grants a package, less one that its start page needs to send them again. Some
 /// platforms take more, and others cut the rest off.
 const SCORM_ROOM: usize = 4_095;
 
+/// Stands before [`Learning::storage_key`] in the browser's storage.
+const ITEM: &str = "netsplit-work ";
+
 /// What is known about the place that keeps the work.
 #[derive(Default)]
 pub struct Keeping {
-    /// The result of the last attempt to store; `None` before the first.
+    /// What the host of an embedded page has said last about keeping the work.
     outcome: Option<Result<(), NotKept>>,
+    /// Whether the host has ever kept the work. The work then stays out of the browser, which others may use too.
+    has_host_kept: bool,
     /// Set if a newer page has stored the work.
     is_newer: bool,
     /// Says what the host has no room for.
@@ -46,26 +55,28 @@ impl Model {
         });
     }
 
+    /// Whether work goes into the browser's storage. An embedded page leaves it to a host that keeps it.
+    pub(crate) fn keeps_in_browser(&self) -> bool {
+        let has_declined = matches!(self.keeping.outcome, Some(Err(NotKept::Unanswered | NotKept::Refused)));
+        !self.options.embed || (has_declined && !self.keeping.has_host_kept && !self.options.scorm)
+    }
+
     /// Why the student should take the work along before leaving, if there is a reason.
     pub fn warning_about_work(&self) -> Option<&str> {
-        let has_work = self.lesson().is_some_and(|learning| !learning.work.get().is_empty());
-        match (self.keeping.outcome, self.options.embed) {
+        match self.keeping.outcome {
             _ if self.lesson_draft.is_some() => None,
             _ if self.keeping.is_newer => {
                 Some(say!("A newer version of this page stored your work, so this one cannot keep it."))
             }
-            (Some(Err(_)), false) => {
-                Some(say!("This browser does not keep your work: its storage is blocked or full."))
-            }
-            (Some(Err(reason)), true) => Some(reason.in_a_course()),
-            (None, true) if has_work => Some(NotKept::Unanswered.in_a_course()),
-            _ => self.keeping.left_out.as_deref(),
+            _ if self.keeps_in_browser() => self.storing.has_failed.then(storing::refusal),
+            Some(Err(reason)) => Some(reason.in_a_course()),
+            Some(Ok(())) | None => self.keeping.left_out.as_deref(),
         }
     }
 
     /// Whether that warning is news to a student who has begun to work.
     pub(crate) fn is_warning_urgent(&self) -> bool {
-        self.keeping.outcome.is_some_and(|outcome| !outcome.is_err_and(NotKept::is_told_beforehand))
+        !matches!(self.keeping.outcome, Some(Err(NotKept::Preview | NotKept::Review)))
     }
 
     /// Whether the student has done something in a lesson that nothing has tried to keep yet.
@@ -75,33 +86,55 @@ impl Model {
 
     /// Merges the open lesson's work with what is stored, and stores the result. Does nothing unless the work has
     /// changed here, or `has_changed` says that another tab wrote something.
-    pub fn keep_work(&mut self, storage: &dyn Storage, has_changed: bool) -> Effects {
-        let is_due = |it: &&mut Learning| has_changed || it.stored_edits != Some(it.work.edits());
-        let Some(learning) = self.lesson.as_mut().filter(is_due).filter(|_| self.lesson_draft.is_none())
-        else {
+    pub(in crate::state::model) fn keep_lesson(
+        &mut self,
+        storage: &dyn Storage,
+        has_changed: bool,
+    ) -> Effects {
+        let Some(learning) = self.lesson.as_mut().filter(|_| self.lesson_draft.is_none()) else {
             return Effects::default();
         };
+        let is_edited = learning.stored_edits != Some(learning.work.edits());
+        if !is_edited && !has_changed {
+            return Effects::default();
+        }
+        let resumes = learning.resumes_after.take() == Some(learning.work.edits());
         let key = learning.storage_key();
-        let item = ["netsplit-work ", &key].concat();
-        let stored = storage.get(&item).map(|json| StoredWork::from_json(&json));
-        self.keeping.is_newer = matches!(stored, Some(Err(Unreadable::Newer)));
-        stored.and_then(|it| it.ok()?.lessons.remove(&key)).into_iter().for_each(|work| learning.merge(work));
+        let item = [ITEM, &key].concat();
+        let stored = match storage.get(&item) {
+            Some(json) => StoredWork::from_json(&json).map(|it| it.lessons),
+            None => Ok(all_work(storage)),
+        };
+        self.keeping.is_newer = matches!(stored, Err(Unreadable::Newer));
+        if let Some(work) = stored.ok().and_then(|lessons| learning.work_in(&lessons)) {
+            learning.merge(work);
+        }
         let json = StoredWork::new([(key, learning.work.get().clone())]).to_json();
         let is_stored = !self.keeping.is_newer && storage.set(&item, &json);
         if is_stored {
             learning.work.confirm();
         }
-        self.keeping.outcome = Some(if is_stored { Ok(()) } else { Err(NotKept::Refused) });
         learning.stored_edits = Some(learning.work.edits());
+        let is_finished = is_edited && learning.next().is_none();
+        let is_marked =
+            !is_finished || course_progress::finish(storage, Kind::Lesson, &learning.lesson().name);
+        // The lesson's panel has the warning.
+        self.storing.has_failed = !(is_stored && is_marked);
+        let place = learning.work.get().place;
+        if resumes && place != (learning.step(), learning.beats().1) {
+            // Arriving is an edit, and may finish the lesson.
+            return self.resume(place, Origin::Host).and(self.keep_lesson(storage, false));
+        }
         self.refresh()
     }
 
     /// Records whether the host keeps what is reported to it.
-    pub(crate) fn hear_of_keeping(&mut self, outcome: Result<(), NotKept>) {
+    pub fn hear_of_keeping(&mut self, outcome: Result<(), NotKept>) {
         if outcome == Err(NotKept::Unanswered) && self.keeping.outcome.is_some() {
             return;
         }
         self.keeping.outcome = Some(outcome);
+        self.keeping.has_host_kept |= outcome.is_ok();
         self.revision += 1;
     }
 
@@ -120,19 +153,20 @@ impl Model {
         let mut effects = code
             .filter(|_| resumes && self.sides.exercise().is_some())
             .map(|code| self.update(Msg::Code(code)));
-        for (key, work) in lessons {
-            if let Some(learning) = self.lesson.as_mut().filter(|it| it.storage_key() == key) {
-                let (step, beat) = work.place;
-                learning.merge(work);
-                if resumes {
-                    learning.reached.insert(step, beat);
-                    effects = Some(self.enter(step, Origin::Host));
-                }
-            } else {
-                let mut copy = self.keeping.take(&key);
-                copy.merge(work);
-                self.keeping.closed.push((key, copy));
+        let open = self.lesson.as_ref().map(Learning::storage_key);
+        if let Some(learning) = &mut self.lesson
+            && let Some(work) = learning.work_in(&lessons)
+        {
+            let place = work.place;
+            learning.merge(work);
+            if resumes {
+                effects = Some(self.resume(place, Origin::Host));
             }
+        }
+        for (key, work) in lessons.into_iter().filter(|(key, _)| open.as_ref() != Some(key)) {
+            let mut copy = self.keeping.take(&key);
+            copy.merge(work);
+            self.keeping.closed.push((key, copy));
         }
         self.revision += 1;
         self.follow_up(effects.unwrap_or_default())
@@ -140,9 +174,9 @@ impl Model {
 
     /// Takes in what another tab or device has changed between two packed states, except where this page has too.
     pub(crate) fn merge_work(&mut self, base: &str, changed: &str) -> Effects {
-        let (mut base, changed) = (StoredWork::unpack(base).unwrap_or_default(), StoredWork::unpack(changed));
+        let (base, changed) = (StoredWork::unpack(base).unwrap_or_default(), StoredWork::unpack(changed));
         self.keeping.is_newer |= matches!(changed, Err(Unreadable::Newer));
-        let Ok(StoredWork { mut lessons, code, solution, .. }) = changed else { return Effects::default() };
+        let Ok(StoredWork { lessons, code, solution, .. }) = changed else { return Effects::default() };
         if self
             .solution()
             .is_none_or(|ours| base.solution.as_ref() == Some(ours) && solution != base.solution)
@@ -150,9 +184,9 @@ impl Model {
             self.solutions.extend(solution);
         }
         if let Some(learning) = &mut self.lesson
-            && let Some(work) = lessons.remove(&learning.storage_key())
+            && let Some(work) = learning.work_in(&lessons)
         {
-            learning.work.rebase(base.lessons.remove(&learning.storage_key()).unwrap_or_default());
+            learning.work.rebase(learning.work_in(&base.lessons).unwrap_or_default());
             learning.merge(work);
         }
         let ours = self.sides.exercise().zip(self.code_in_editor());
@@ -193,4 +227,13 @@ impl Model {
             || StoredWork::new([]).with_exercise(None, Some(self.solution()?)).pack(SCORM_ROOM);
         packed.or_else(solution_alone).map(|(text, _)| text).filter(|_| !self.keeping.is_newer)
     }
+}
+
+/// The work on all lessons in this browser.
+fn all_work(storage: &dyn Storage) -> BTreeMap<String, Work> {
+    let items = storage.keys().into_iter().filter(|item| item.starts_with(ITEM));
+    let readable = items.filter_map(|item| StoredWork::from_json(&storage.get(&item)?).ok());
+    let mut all = BTreeMap::new();
+    readable.for_each(|stored| all.extend(stored.lessons));
+    all
 }

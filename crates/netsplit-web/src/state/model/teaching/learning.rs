@@ -35,6 +35,9 @@ pub struct Learning {
     pub(crate) reached: BTreeMap<usize, usize>,
     /// Whether the beat is still to be taken from the stored work, as after a reload.
     pub(super) resumes_beat: bool,
+    /// Set while the step is still to be taken from the stored work too: the number of edits when the lesson opened.
+    /// A user who has done anything since stays on the step that is shown.
+    pub(super) resumes_after: Option<u64>,
     /// The user's predictions, answers and proofs.
     pub(crate) work: WorkingCopy,
     pub(crate) keys: Keys,
@@ -63,6 +66,7 @@ impl Learning {
             shows: None,
             reached: BTreeMap::new(),
             resumes_beat: false,
+            resumes_after: None,
             work: WorkingCopy::default(),
             stored_edits: None,
             has_checked_proofs: false,

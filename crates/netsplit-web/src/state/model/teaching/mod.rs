@@ -7,7 +7,7 @@
 //! | its predictions | `predictions` |
 //! | its goals: which are met, and the links that prove it | `goals`, [`goal_progress`] |
 //! | the user's position and answers | [`learning`], [`answers`] |
-//! | keeping the answers for the next visit | `work`, `stored_work`, `keeping`, [`not_kept`] |
+//! | keeping the answers for the next visit | `work`, `stored_work`, `keeping`, `retitled`, [`not_kept`] |
 //! | showing them to the teacher in a platform | `interactions` |
 //! | opening and editing a teacher's own lesson | `own_lesson`, [`editing`] |
 //! | its commands and reported results | [`change`] |
@@ -23,6 +23,7 @@ pub mod learning;
 pub mod not_kept;
 pub(crate) mod own_lesson;
 mod predictions;
+mod retitled;
 mod steps;
 mod stored_work;
 mod work;
@@ -112,12 +113,15 @@ impl Model {
         origin: Origin,
     ) -> Effects {
         let student = fragment.student.as_deref().and_then(Student::new);
-        if let Err(sentence) = self.begin_lesson(place, own, student) {
-            return self.ui.refuse(&sentence);
-        }
+        let is_new = match self.begin_lesson(place, own, student) {
+            Ok(is_new) => is_new,
+            Err(sentence) => return self.ui.refuse(&sentence),
+        };
         let step = place.step.map_or(0, |step| usize::from(step) - 1);
         if fragment.source == Source::Bare {
-            return self.enter(step, origin);
+            // The browser's Back button must be able to reach the first step.
+            let resumes = place.step.is_none() && (is_new || origin == Origin::Inside);
+            return if resumes { self.resume_lesson(origin) } else { self.enter(step, origin) };
         }
         let goal = fragment.goal.clone();
         let effects = self.open_run(fragment, origin);
@@ -132,13 +136,13 @@ impl Model {
         effects
     }
 
-    /// Starts a lesson unless it is already open. Returns an error for an invalid name or step.
+    /// Starts a lesson unless it is already open. Returns whether it did, or an error for an invalid name or step.
     fn begin_lesson(
         &mut self,
         place: &LessonPlace,
         own: Option<Rc<OwnLesson>>,
         student: Option<Student>,
-    ) -> Result<(), String> {
+    ) -> Result<bool, String> {
         let lesson = match &own {
             Some(own) => own.lesson.clone(),
             None => find(&place.name).and_then(LessonItem::lesson).map_err(|error| error.to_string())?,
@@ -152,13 +156,14 @@ impl Model {
                 && open.own.as_ref().map(|it| it.text()) == own.as_ref().map(|it| it.text())
                 && open.student() == student.as_ref()
         };
-        if !self.lesson.as_ref().is_some_and(same) {
+        let is_new = !self.lesson.as_ref().is_some_and(same);
+        if is_new {
             self.replace_lesson(Some(Learning::new(lesson, own, student)));
             self.lesson_draft = None;
         }
         // The lesson says what to look at from now on.
         self.ui.notices.retain(|notice| notice.offers.is_empty());
-        Ok(())
+        Ok(is_new)
     }
 
     /// Handles a command from the lesson panel.

@@ -2,7 +2,7 @@
 
 use netsplit_words::say;
 
-/// The state of a host or a storage that does not have the work.
+/// The state of a host that does not have the work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NotKept {
     /// It has refused, and there is no other copy.
@@ -31,19 +31,13 @@ impl NotKept {
         }
     }
 
-    /// Whether the student knows it before starting to work.
-    pub(super) const fn is_told_beforehand(self) -> bool {
-        matches!(self, Self::Unanswered | Self::Preview | Self::Review)
-    }
-
     pub(super) fn in_a_course(self) -> &'static str {
         match self {
-            Self::Refused => say!("The course does not keep your work."),
+            Self::Refused | Self::Unanswered => say!("The course does not keep your work."),
             Self::Delayed => say!(
                 "Your latest work has not reached the course. This browser keeps it and tries again. If this message \
                  stays, log in again and reopen the activity in this browser."
             ),
-            Self::Unanswered => say!("This page forgets your work when you leave it."),
             Self::Preview => say!("This is a preview, so the course keeps no work and no points."),
             Self::Review => say!("This attempt is finished, so the course keeps no changes."),
             Self::ReviewLacksWork => {

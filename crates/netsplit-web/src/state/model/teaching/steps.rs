@@ -62,6 +62,24 @@ impl Model {
         Effects { link: true, address, ..effects }
     }
 
+    /// Returns to a step and a beat of an earlier visit.
+    pub(super) fn resume(&mut self, (step, beat): (usize, usize), origin: Origin) -> Effects {
+        if let Some(learning) = &mut self.lesson {
+            learning.reached.insert(step, beat);
+        }
+        self.enter(step, origin)
+    }
+
+    /// Goes on where the user has left the lesson: in this tab at once, or in an earlier visit once that is read.
+    pub(super) fn resume_lesson(&mut self, origin: Origin) -> Effects {
+        let place = self.lesson().map(|learning| learning.work.get().place).unwrap_or_default();
+        let effects = self.resume(place, origin);
+        if let Some(learning) = &mut self.lesson {
+            (learning.resumes_after, learning.stored_edits) = (Some(learning.work.edits()), None);
+        }
+        effects
+    }
+
     /// Shows another beat of the step. Going back returns to the moment at which that beat ended.
     pub(super) fn turn_to(&mut self, beat: usize) -> Effects {
         let Some(learning) = &mut self.lesson else { return Effects::default() };
