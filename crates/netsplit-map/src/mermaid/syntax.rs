@@ -217,7 +217,7 @@ impl<'a> Parser<'a> {
         let label = self.until(close)?;
         // A label may have several lines, but this one has run into the next statement.
         let is_runaway = label.contains('\n') && (label.contains(['[', '|']) || label.contains("--"));
-        if is_runaway { Err(unclosed(close)) } else { Ok(label.trim()) }
+        if is_runaway || has_next_label(label, close) { Err(unclosed(close)) } else { Ok(label.trim()) }
     }
 
     /// An arrow without its ends, and whether it is drawn.
@@ -318,6 +318,14 @@ impl<'a> Parser<'a> {
 
 fn unclosed(close: &str) -> String {
     say!("a closing `{close}` is missing; add it", close)
+}
+
+/// Whether the closing bracket or bar after this text belongs to a later label, as in `a[User --> b[Shop]`.
+fn has_next_label(label: &str, close: &str) -> bool {
+    let is_open =
+        |&(left, right): &(char, char)| close.contains(right) && label.rfind(left) > label.rfind(right);
+    [('[', ']'), ('(', ')'), ('{', '}')].iter().any(is_open)
+        || close == "|" && label.trim_end().ends_with("-->")
 }
 
 fn is_shaft(letter: char) -> bool {
