@@ -218,8 +218,9 @@ result, as in `expect the read returns A`.
 Example:
   netsplit check-figures notes.md
 
-Exit codes: 0 all figures hold, 1 unexpected violation, 2 mistake in a sequence or unreadable file,
-3 a line does not hold, or there is no figure. Of several failures, the lowest code counts.";
+Exit codes: 0 all figures hold, 1 unexpected violation, 2 mistake in a sequence, unreadable file, or a
+figure that cannot be checked, 3 a line does not hold, or there is no figure.
+Of several failures, the lowest code counts.";
 
 const NEW_HELP: &str = "\
 Examples:

@@ -33,6 +33,7 @@ mod expected;
 mod fences;
 mod files;
 mod handed_in;
+mod image;
 mod judged;
 mod outcome;
 mod outliers;

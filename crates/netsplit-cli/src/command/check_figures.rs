@@ -71,7 +71,7 @@ fn read(file: &Path) -> Result<Figures> {
     Ok(if is_sequence {
         Figures { fences: vec![Fence::whole(source::with_script(file, &text)?)], remarks: Vec::new() }
     } else {
-        fences::find(&text)
+        fences::find(file, &text)
     })
 }
 
@@ -83,7 +83,10 @@ impl Tally {
     fn remark(&mut self, file: &Path, figures: &Figures, err: &mut dyn Write) -> Result<()> {
         for remark in &figures.remarks {
             writeln!(err, "{}:{}: {}", file.display(), remark.line, remark.text)?;
-            self.unchecked += u64::from(remark.is_unchecked);
+            if remark.is_unchecked {
+                self.unchecked += 1;
+                self.exits.push(Exit::BadUsage);
+            }
         }
         Ok(())
     }
@@ -111,9 +114,10 @@ impl Tally {
             Self { unread: 1.., .. } => {
                 format!("✗ {} not read; {checked}", format::count(self.unread, "file", "files"))
             }
-            Self { figures: 0, .. } => "? nothing was checked: no fence has the language netsplit".to_owned(),
-            Self { failed: 0, unchecked: 1.., .. } => format!("! {checked}"),
-            Self { failed: 0, .. } => format!("✓ {checked}"),
+            Self { figures: 0, unchecked: 0, .. } => {
+                "? nothing was checked: no fence has the language netsplit".to_owned()
+            }
+            Self { failed: 0, unchecked: 0, .. } => format!("✓ {checked}"),
             _ => format!("✗ {checked}"),
         }
     }

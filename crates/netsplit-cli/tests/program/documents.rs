@@ -73,7 +73,7 @@ fn a_picture_stays_in_its_container_and_apart_from_its_neighbours() {
         ("- ```netsplit\n  cp 2\n  ```\n- Next\n", "- @\n\n- Next\n"),
         ("> Quote\n> ~~~netsplit\n> cp 2\n> ~~~\n> More", "> Quote\n>\n> @\n>\n> More"),
         ("!!! note\n\n    ```netsplit\n    cp 2\n\n    ```\n", "!!! note\n\n    @\n"),
-        (":::{code-block} netsplit\n:caption: A\ncp 2\n:::\n", "@\n"),
+        (":::{code-block} netsplit\n:linenos:\ncp 2\n:::\n", "@\n"),
         (
             "\u{feff}```netsplit\r\ncp 2\r\n```\r\nA\u{a0}B\u{200b}  \rC",
             "\u{feff}@\r\n\r\nA\u{a0}B\u{200b}  \rC",
@@ -135,7 +135,7 @@ fn after_a_failure_nothing_is_written() {
             "notes.md:6: expect S1 leads",
         ),
         ("```netsplit\nraft 3\nS1 crushes\n```\n", "built/out.md", &[], 2, "nothing was written"),
-        ("```netspilt\nraft 3\n```\n", "out.md", &["--question"], 2, "would keep its answers"),
+        ("```netspilt\nraft 3\n```\n", "out.md", &["--question"], 2, "nothing was written"),
         ("", "./notes.md", &[], 2, "is the input"),
         ("", "out.md", &["--step", "3"], 2, "leave out --step"),
         ("Some prose.\n", "out.svg", &[], 2, "add --out with another Markdown file"),

@@ -82,7 +82,7 @@ fn whatever_the_script_shows_is_checked_or_reported() {
         let found = match (is_checked, called.code) {
             (true, _) if called.err.is_empty() => "checked",
             (true, _) if called.err.contains("warning") => "warned",
-            (false, 0) if called.err.contains("not checked") && called.out.starts_with("! 1 figure") => {
+            (false, 2) if called.err.contains("not checked") && called.out.starts_with("✗ 1 figure") => {
                 "reported"
             }
             (false, 0) if called.err.is_empty() => "ignored",

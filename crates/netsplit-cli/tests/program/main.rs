@@ -13,6 +13,7 @@ mod errors;
 mod evidence;
 mod exploring;
 mod exporting;
+mod fences;
 mod figures;
 mod finding;
 mod flowcharts;

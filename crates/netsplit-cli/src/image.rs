@@ -1,0 +1,101 @@
+//! The Markdown that shows a figure's picture in the place of its fence.
+
+use std::ops::Range;
+
+use netsplit_scenarios::sequence::Draft;
+use serde_json::Value;
+
+use crate::fences::{Fence, Label, as_paragraph, escaped};
+use crate::picture_folder::{address, destination};
+use crate::splice::Lines;
+
+/// The file's own description has all of a longer figure.
+const LONGEST_ALTERNATIVE: usize = 600;
+
+/// A picture as a document refers to it.
+pub(crate) struct Image {
+    file: String,
+    alternative: String,
+    link: Option<String>,
+}
+
+impl Image {
+    pub(crate) fn new(file: &str, draft: &Draft, link: Option<String>) -> Self {
+        let link = link.map(|link| link.replace(' ', "%20").replace('(', "%28").replace(')', "%29"));
+        Self { file: file.to_owned(), alternative: alternative(draft), link }
+    }
+
+    /// The lines of a fence, and the block that replaces them inside the same list or quote. Unlike a fence, a
+    /// paragraph needs blank lines to keep it apart from its neighbours.
+    pub(crate) fn in_place_of(&self, fence: &Fence, lines: &Lines<'_>) -> (Range<usize>, String) {
+        let Fence { lines: own, prefix, label, .. } = fence;
+        let opening = lines.line(own.start);
+        let end = &opening[opening.trim_end_matches(['\r', '\n']).len()..];
+        let is_margin = |letter: char| letter.is_whitespace() || letter == '>';
+        let margin = prefix.replace(|letter| !is_margin(letter), " ");
+        let blank = [margin.trim_end(), end].concat();
+        let is_text = |line: usize| !lines.line(line).chars().all(is_margin);
+        let begins_item = *prefix != margin;
+        let above = if !begins_item && own.start.checked_sub(1).is_some_and(is_text) { &*blank } else { "" };
+        let below = if is_text(own.end) { &*blank } else { "" };
+        let last_end = if lines.line(own.end - 1).ends_with(['\r', '\n']) { end } else { "" };
+        let block = self.block(label).join(&[end, &margin].concat());
+        (own.clone(), [above, prefix, &block, last_end, below].concat())
+    }
+
+    fn block(&self, label: &Label) -> Vec<String> {
+        if let Some(marker) = &label.directive_marker
+            && (label.id.is_some() || label.caption.is_some())
+        {
+            return self.directive(marker, label);
+        }
+        let mut image = format!("![{}]{}", escaped(&self.alternative), destination(&self.file));
+        if let Some(link) = &self.link {
+            image = format!("[{image}]({link})");
+        }
+        if let Some(id) = &label.id {
+            // Every dialect reads this. Pandoc makes it a target in LaTeX too, unlike the id of an image.
+            image =
+                format!("<span id=\"{}\">{image}</span>", id.replace('&', "&amp;").replace('"', "&quot;"));
+        }
+        match &label.caption {
+            // Two spaces break the line, so that the picture and its caption stay one paragraph.
+            Some(caption) => vec![image + "  ", as_paragraph(caption)],
+            None => vec![image],
+        }
+    }
+
+    /// A figure of MyST, which references can name and number.
+    fn directive(&self, marker: &str, label: &Label) -> Vec<String> {
+        let options =
+            [("name", label.id.as_ref()), ("alt", Some(&self.alternative)), ("target", self.link.as_ref())];
+        let option = |(key, value): (&str, Option<&String>)| {
+            let value = value?.as_str();
+            let is_plain = value.chars().all(|letter| letter.is_alphanumeric() || "-_".contains(letter));
+            Some(if is_plain {
+                format!(":{key}: {value}")
+            } else {
+                format!(":{key}: {}", Value::from(value))
+            })
+        };
+        let mut lines = vec![format!("{marker}{{figure}} {}", address(&self.file))];
+        lines.extend(options.into_iter().filter_map(option));
+        lines.extend(label.caption.iter().flat_map(|caption| [String::new(), as_paragraph(caption)]));
+        lines.push(marker.to_owned());
+        lines
+    }
+}
+
+/// The title, and the lines that say what happens.
+fn alternative(draft: &Draft) -> String {
+    let says_something =
+        |line: &&str| !line.is_empty() && !line.starts_with(['#', '"', '“']) && !line.starts_with("show ");
+    let end = draft.code_line().map_or(usize::MAX, |line| line - 1);
+    let lines = draft.text().lines().take(end).map(|line| line.split('#').next().unwrap_or_default().trim());
+    let lines = Vec::from_iter(lines.filter(says_something)).join("; ");
+    let all = draft.title().map_or(lines.clone(), |title| format!("{title}: {lines}"));
+    match all.char_indices().nth(LONGEST_ALTERNATIVE) {
+        Some((end, _)) => [&all[..end], "…"].concat(),
+        None => all,
+    }
+}
