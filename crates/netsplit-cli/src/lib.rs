@@ -4,7 +4,7 @@
 //! |---|---|
 //! | commands and options | [`arguments`] |
 //! | exit statuses | [`exit`] |
-//! | turning input into a run, a history or solutions | `source`, `target`, `case`, `handed_in`, `fences` |
+//! | turning input into a run, a history or solutions | `source`, `target`, `case`, `handed_in`, `fences`, `file_kind` |
 //! | which files may be replaced | `files`, `picture_folder` |
 //! | running, exporting, replaying, checking, exploring | `command`, `driver` |
 //! | output | `output`, `report`, `outcome`, `search_report`, `judged`, `expected`, `staleness`, `outliers`, `part_table`, `progress` |
@@ -31,6 +31,7 @@ mod duration;
 pub mod exit;
 mod expected;
 mod fences;
+mod file_kind;
 mod files;
 mod handed_in;
 mod image;

@@ -7,7 +7,7 @@ use anyhow::{Context, Result, anyhow, bail};
 use netsplit_formats::content::Content;
 use netsplit_formats::history::bad::BYTES;
 use netsplit_formats::{service_map, trace};
-use netsplit_scenarios::document::error::LinkError;
+use netsplit_scenarios::document::error::{LinkError, OpenError};
 use netsplit_scenarios::document::limits;
 use netsplit_scenarios::edit::code;
 use netsplit_scenarios::input::is_sequence_file;
@@ -19,6 +19,7 @@ use netsplit_scenarios::sequence;
 
 use crate::arguments::SetArguments;
 use crate::diagnostics;
+use crate::file_kind;
 use crate::files;
 
 /// The resolved input.
@@ -58,7 +59,7 @@ fn open_read(
         Some((name, text)) if is_sequence_file(name, text) => {
             with_script(Path::new(name), text).and_then(|text| played(&text)).context(name.clone())
         }
-        Some((name, text)) => document(text, err).context(name.clone()),
+        Some((name, text)) => document(name, text, err).context(name.clone()),
         None => elsewhere(what.trim(), err),
     }?;
     if opened.record.scenario.extension().sequence.is_some() && !set.set.is_empty() {
@@ -135,7 +136,9 @@ pub(crate) fn find(what: &str, set: &SetArguments, err: &mut dyn Write) -> Resul
     let has_run = match content {
         Content::Document | Content::Trace | Content::Flowchart | Content::Map => true,
         Content::Lesson => bail!("{name} is a lesson: open it on the page, or pass it to check-lesson"),
-        Content::Picture | Content::Other => first_link(&text).is_some(),
+        Content::Picture => true,
+        // Any other text may be a log, whose reader says what a history looks like.
+        Content::Other => first_link(&text).is_some() || file_kind::described(&name, &text).is_some(),
         _ => false,
     };
     match content.why_not() {
@@ -165,7 +168,7 @@ pub(crate) fn read(path: &Path, most: Option<usize>) -> Result<String> {
 
 /// Opens the contents of a file: a scenario, a run, a trace (whose run opens where the trace ended), a
 /// flowchart, a map, or a link in an email or an image.
-fn document(text: &str, err: &mut dyn Write) -> Result<Opened> {
+fn document(name: &str, text: &str, err: &mut dyn Write) -> Result<Opened> {
     match Content::of(text) {
         Content::Document => {}
         Content::Flowchart | Content::Map => {
@@ -174,7 +177,6 @@ fn document(text: &str, err: &mut dyn Write) -> Result<Opened> {
             diagnostics::remarks(&remarks, err)?;
             return Ok(load_text(&Fragment::default(), &record.to_json())?);
         }
-        content @ Content::ForeignArchitecture => bail!("{}", content.why_not().unwrap_or_default()),
         Content::Trace => {
             let recorded = trace::read(text.as_bytes())?;
             let at_its_end = Fragment { step: Some(recorded.steps.0), ..Fragment::default() };
@@ -184,9 +186,18 @@ fn document(text: &str, err: &mut dyn Write) -> Result<Opened> {
             if let Some(link) = first_link(text) {
                 return elsewhere(&link, err);
             }
+            if let Some(sentence) = file_kind::described(name, text) {
+                bail!("this is not a scenario. {sentence}");
+            }
         }
     }
-    Ok(load_text(&Fragment::default(), text)?)
+    let resembles_json = text.trim_start().starts_with(['{', '"', '/']);
+    match load_text(&Fragment::default(), text) {
+        Err(LinkError::Document(OpenError::NotJson { .. })) if !resembles_json => bail!(
+            "this is not a scenario in JSON, a flowchart, a link, or a sequence with a first line such as `raft 3`"
+        ),
+        opened => Ok(opened?),
+    }
 }
 
 /// Opens a link or a gallery name.

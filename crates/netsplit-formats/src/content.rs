@@ -8,6 +8,18 @@ use netsplit_words::say;
 
 use crate::history::form::is_history;
 
+/// How Mermaid's other common diagrams begin.
+const OTHER_DIAGRAMS: [&str; 8] = [
+    "classDiagram",
+    "erDiagram",
+    "gantt",
+    "gitGraph",
+    "journey",
+    "mindmap",
+    "stateDiagram",
+    "stateDiagram-v2",
+];
+
 /// The format of an input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -38,6 +50,10 @@ pub enum Content {
     Lesson,
     /// An architecture in a format that is not read.
     ForeignArchitecture,
+    /// A Mermaid diagram that is neither a flowchart nor a sequence diagram.
+    OtherDiagram,
+    /// The arrows of a flowchart, without its first line.
+    Arrows,
 }
 
 impl Content {
@@ -66,7 +82,7 @@ impl Content {
             Self::Flowchart
         } else if is_foreign_architecture(text) && first_link(text).is_none() {
             Self::ForeignArchitecture
-        } else if text.starts_with("sequenceDiagram") {
+        } else if text.starts_with("sequenceDiagram") || has_diagram(text, &["sequenceDiagram"]) {
             Self::SequenceDiagram
         } else if text.starts_with("(?<") || text.lines().nth(1).is_some_and(is_clocked) {
             Self::ClockLog
@@ -76,6 +92,10 @@ impl Content {
             Self::Document
         } else if has_unfenced_flowchart(text) && !links_to_run(text) {
             Self::Flowchart
+        } else if has_diagram(text, &OTHER_DIAGRAMS) {
+            Self::OtherDiagram
+        } else if begins_with_arrows(text) {
+            Self::Arrows
         } else {
             Self::Other
         }
@@ -93,7 +113,14 @@ impl Content {
             )),
             Self::SequenceDiagram => Some(say!(
                 "It is a sequence diagram, which shows what happened but not how to run it again: open the trace \
-                 (JSON lines) or the link of the same run instead."
+                 (JSON lines) or the link of the same run instead. To draw its messages, write them as a sequence \
+                 that begins with a line such as `messages A B`."
+            )),
+            Self::OtherDiagram => Some(say!(
+                "It is a kind of Mermaid diagram that is not read. Write a flowchart instead, beginning with the line `flowchart LR`."
+            )),
+            Self::Arrows => Some(say!(
+                "It seems to be a Mermaid flowchart without its first line. Begin it with the line `flowchart LR`."
             )),
             Self::ExplainedHistory => Some(say!(
                 "It is a history in Porcupine's format, which can be exported but not imported: open the same \
@@ -119,6 +146,18 @@ fn is_foreign_architecture(text: &str) -> bool {
         "C4Deployment",
     ];
     text.lines().take(100).any(|line| STARTS.iter().any(|start| line.starts_with(start)))
+}
+
+/// Whether a line begins one of these Mermaid diagrams. Comments, front matter or Markdown may come first.
+fn has_diagram(text: &str, kinds: &[&str]) -> bool {
+    text.lines().take(100).any(|line| kinds.contains(&line.trim())) && first_link(text).is_none()
+}
+
+fn begins_with_arrows(text: &str) -> bool {
+    // A comment of HTML also ends like an arrow.
+    let has_arrow =
+        |line: &str| !line.contains("<!--") && ["-->", "==>", "-.->"].iter().any(|it| line.contains(it));
+    text.lines().take(20).any(has_arrow) && first_link(text).is_none()
 }
 
 fn is_map(text: &str) -> bool {

@@ -3,18 +3,24 @@
 use std::io::Write;
 use std::path::Path;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, bail};
+use netsplit_formats::content::Content;
 use netsplit_formats::trace::{self, Replayed};
 use netsplit_sim::encode::Digest;
 use netsplit_view::format;
 
 use crate::exit::Exit;
 use crate::progress::Progress;
-use crate::{report, source};
+use crate::{file_kind, report, source};
 
 pub(super) fn replay(path: &Path, out: &mut dyn Write) -> Result<Exit> {
     let name = || path.display().to_string();
     let text = source::read(path, None).with_context(name)?;
+    // A trace with a damaged first line looks like a scenario, and its reader says what is wrong.
+    let is_json = matches!(Content::of(&text), Content::Trace | Content::Document);
+    if !is_json && let Some(sentence) = file_kind::described(&name(), &text) {
+        bail!("{}: this is not a trace, which `netsplit run --trace` writes. {sentence}", name());
+    }
     let recorded = trace::read(text.as_bytes()).with_context(name)?;
     let (title, digest) = (report::title(&recorded.record), recorded.digest);
     let mut progress = Progress::begin();

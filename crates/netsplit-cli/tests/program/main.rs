@@ -15,6 +15,7 @@ mod exploring;
 mod exporting;
 mod fences;
 mod figures;
+mod file_kinds;
 mod finding;
 mod flowcharts;
 mod grading;
