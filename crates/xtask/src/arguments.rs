@@ -33,7 +33,7 @@ cargo xtask <command>
   compare-etcd [FILE...]     run scenarios in the simulator and on real etcd, and print both outcomes; see its --help
 
 Steps of test: native wasm; with --all: format scripts clippy doc searches tools page size e2e;
-  with --long: firefox webkit tables etcd courses trunk.
+  with --long: firefox webkit tables etcd courses dialects trunk.
 Parts of bench: native wasm page; only if named: articles (installs Mermaid), hour (plays for an hour of real time),
 instructions (needs valgrind).
 ";
@@ -276,7 +276,7 @@ mod tests {
         assert_eq!(steps_of("test --all"), all);
         assert_eq!(
             steps_of("test --long"),
-            [&all[..], &["firefox", "webkit", "tables", "etcd", "courses", "trunk"]].concat()
+            [&all[..], &["firefox", "webkit", "tables", "etcd", "courses", "dialects", "trunk"]].concat()
         );
         assert_eq!(read("test --only doc --long"), Ok(Command::Test { only: vec![Step::Doc], long: true }));
     }

@@ -6,7 +6,8 @@ use anyhow::Result;
 
 use super::Suite;
 use super::counts::{self, Counts};
-use crate::{release_tools, shell};
+use crate::setup::{self, Need, Report};
+use crate::{courses, python, release_tools, shell};
 
 /// The packages that are built alone.
 pub(super) const TOOLS: [&str; 2] = ["xtask", release_tools::PACKAGE];
@@ -94,4 +95,12 @@ pub(super) fn documentation(suite: Suite<'_>) -> Result<Counts> {
 
 pub(super) fn tables(suite: Suite<'_>) -> Result<Counts> {
     counts::run(&mut suite.cargo("test --features netsplit-tests/long --test tables")?)
+}
+
+/// Compares the fences that Netsplit finds with those of the parsers that build the course samples.
+pub(super) fn dialects(suite: Suite<'_>) -> Result<Counts> {
+    setup::ensure(suite.workspace, &[Need::CoursePackages, Need::Pandoc], Report::MissingOnly)?;
+    let mut test = suite.cargo("test --features netsplit-tests/long --test dialects -- --show-output")?;
+    test.env("NETSPLIT_PYTHON", python::program(suite.workspace, "python"));
+    counts::run(test.env("NETSPLIT_COURSES", courses::folder(suite.workspace)))
 }

@@ -27,6 +27,7 @@ pub(crate) enum Step {
     Tables,
     Etcd,
     Courses,
+    Dialects,
     Trunk,
 }
 
@@ -42,7 +43,7 @@ pub(crate) enum Tier {
 }
 
 /// The steps in their order, each with the first tier that has it.
-const STEPS: [(Step, Tier); 17] = [
+const STEPS: [(Step, Tier); 18] = [
     (Step::Native, Tier::Default),
     (Step::Wasm, Tier::Default),
     (Step::Format, Tier::All),
@@ -59,6 +60,7 @@ const STEPS: [(Step, Tier); 17] = [
     (Step::Tables, Tier::Long),
     (Step::Etcd, Tier::Long),
     (Step::Courses, Tier::Long),
+    (Step::Dialects, Tier::Long),
     (Step::Trunk, Tier::Long),
 ];
 
@@ -107,6 +109,7 @@ impl Step {
             Step::Tables => "tables",
             Step::Etcd => "etcd",
             Step::Courses => "courses",
+            Step::Dialects => "dialects",
             Step::Trunk => "trunk",
         }
     }
@@ -129,6 +132,7 @@ impl Step {
             Step::Tables => "Statistical tables from papers",
             Step::Etcd => "The model beside real etcd",
             Step::Courses => "Sample course material",
+            Step::Dialects => "Fences beside Pandoc, MyST and MDX",
             Step::Trunk => "The page as Trunk builds it",
         }
     }
@@ -152,7 +156,7 @@ impl Step {
             Step::EndToEnd => &[Need::NpmPackages, Need::Browser],
             Step::Firefox => &[Need::WasmBindgen, Need::WasmPack, Need::Firefox, Need::Geckodriver],
             Step::WebKit => &[Need::Browser, Need::WebKit],
-            Step::Courses => &[Need::PythonPackages],
+            Step::Courses | Step::Dialects => &[Need::PythonPackages],
             Step::Trunk => {
                 &[Need::WasmTarget, Need::WasmBindgen, Need::Trunk, Need::NpmPackages, Need::Browser]
             }
@@ -194,6 +198,7 @@ impl Step {
             Step::Tables => native::tables(suite).map(Some),
             Step::Etcd => etcd::compare(workspace, &[]).map(|()| None),
             Step::Courses => browser::courses(suite).map(Some),
+            Step::Dialects => native::dialects(suite).map(Some),
             Step::Trunk => trunk_commands::check(suite).map(Some),
         }
     }
