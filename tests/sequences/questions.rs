@@ -230,6 +230,16 @@ fn a_question_has_its_setup_and_no_answer_anywhere_in_its_files() {
             &["P2: prepared.", "C: committed."],
             &["must wait", "aborts"],
         ),
+        (
+            "raft; S1 (leader): 1; S2: 1; S3: 1; S2 is elected; S1 crashes; expect S1 does not lead",
+            &["S1: leader, term 1."],
+            &["follower"],
+        ),
+        (
+            "raft 3; S1 is elected; cut S1 | S2, S3; S2 is elected; heal; S2 replicates; expect S1 does not lead",
+            &["S2 replicates:\nS2: sends a message to S1, S3."],
+            &["follower", "heartbeat"],
+        ),
         ("ap 2; cut S1 | S2; S1 writes A; S2 reads", &["S2 reads"], &["stale", "S1: A."]),
         ("ap 2; S1 writes A; S2 reads; show question about line 3", &["S2: A."], &["sends “A”"]),
     ] {

@@ -107,9 +107,9 @@ fn first_telling<'a>(plan: &Plan, above: &'a [Line], inquiry: &'a Line) -> Optio
         // Nothing says what the actions of a script change.
         _ if plan.code.is_some() => None,
         Asks::Anything => None,
+        // With typed logs, the servers have roles and entries before any line.
+        Asks::Role | Asks::Contents if plan.typed_logs().is_some() => None,
         Asks::Role => setup().find(|line| may_promote(line, asked)),
-        // With typed logs, the servers hold something before any write.
-        Asks::Contents if plan.typed_logs().is_some() => None,
         Asks::Contents => setup().find(is_write),
         Asks::Write => setup().rfind(is_write),
         Asks::Read => {

@@ -35,7 +35,7 @@ pub(super) fn sections(
         } else {
             // Otherwise a reader would take a missing arrow for a message that is never sent.
             if !draft.asks(step) && !std::mem::replace(&mut has_note, true) {
-                remarks.push(TextStyle::Note.of(say!("From here on, outcomes are not drawn.")));
+                remarks.push(TextStyle::Caption.of(say!("From here on, outcomes are not drawn.")));
             }
             keep_stated(draft, step, recorded, messages, unnamed);
             section.events.iter().filter_map(|event| stated(event, start, messages)).collect()
@@ -75,7 +75,9 @@ fn stated(event: &Event, start: SimTime, messages: &[Recorded]) -> Option<Event>
 /// Of the messages that a line causes, draws only those that its subject sends at once, and those that a later line
 /// delivers. What their receivers do is the outcome.
 fn keep_stated(draft: &Draft, step: usize, sections: &[Section], all: &mut [Recorded], unnamed: NodeId) {
-    let is_sent_by_line = |it: &Recorded| it.is_drawn && it.cause.is_none() && draft.acts(step);
+    // Whether a follower gets entries or a heartbeat, and whether that changes it, is an outcome too.
+    let is_sent_by_line =
+        |it: &Recorded| (it.is_drawn || it.is_routine) && it.cause.is_none() && draft.acts(step);
     let first = all.iter().find(|it| it.section + 1 == step && is_sent_by_line(it));
     let subject = first.map(|it| it.message.id.link.from);
     for (index, recorded) in all.iter_mut().enumerate().filter(|(_, it)| it.section + 1 == step) {
