@@ -139,11 +139,11 @@
     const [first, ...lines] = sayingLines(text.split(/^\s*code:/im)[0]);
     const count = (/** @type {RegExp} */ pattern) => lines.filter((line) => pattern.test(line)).length;
     const chosen = lines.filter((line) => /^show (diagram|cluster|logs)/i.test(line)).at(-1);
-    const isImplied = beginsWith(SYSTEMS.slice(SYSTEMS.indexOf('paxos')), first) || count(/^show (lanes|question)/i);
+    const isImplied = beginsWith(SYSTEMS.slice(SYSTEMS.indexOf('paxos')), first) || count(/^show lanes/i) || isQuestion(text);
     if (chosen ? !/diagram/i.test(chosen) : !isImplied) return 0;
     const events = lines.length - count(/^(show|set|flaw|expect|["“„«])|\?$/i);
     const notes = 50 * count(/\?$/) + 20 * count(/^["“„«]/);
-    if (/^history/i.test(first)) return 44 * events + (QUESTION.test(text) ? 100 : 230) + notes;
+    if (/^history/i.test(first)) return 44 * events + (isQuestion(text) ? 100 : 230) + notes;
     return /^messages/i.test(first) ? 190 + 20 * events + notes : 170 + 80 * events + 24 * count(/^expect/i) + notes;
   }
 
@@ -169,9 +169,22 @@
     return isSequence(text) ? text.trimEnd() : '';
   }
 
-  const QUESTION = /^\W*show question/im;
-  // Lines that state an answer, with their captions.
-  const ANSWERS = /^[\W\d]*(expect|impossible)\b.*\n?(\s*["“„«].*\n?)*|(?<=\?\s*\n)(\s*["“„«].*\n?)+/gim;
+  // The page's reader ignores bullets, case, commas, “and” and invisible characters, so these look only at letters.
+  /** @param {string} text */
+  const lettersOf = (text) => text.replace(/[^a-z]/gi, '');
+  /** @param {string} text */
+  const isQuestion = (text) => /show(and)*question/i.test(lettersOf(text));
+
+  /**
+   * What a reader may see of a text. Of a question, that is what stands above its first inquiry, without any prose.
+   * @param {string} text
+   */
+  function shownPartOf(text) {
+    if (!isQuestion(text)) return text;
+    const lines = text.split(/[\n-\r\x85\u2028\u2029]/).map((line) => line.split('#')[0]);
+    const end = lines.findIndex((line) => /expect|impossible|whocan|can(entry|index)/i.test(lettersOf(line)));
+    return lines.slice(0, end < 0 ? undefined : end).filter((line) => !/^[\W\d]*["“”„«»]/.test(line)).join('\n');
+  }
 
   /** @param {string} ascii */
   function crc32(ascii) {
@@ -256,17 +269,28 @@
   const make = (name, given) => Object.assign(document.createElement(name), given);
   let lastCall = 0;
 
-  /** @type {HTMLScriptElement | undefined} */
-  let pictureScript;
+  /** @type {boolean | undefined} */
+  let hasPictureScript;
+  /** Loads the script that draws pictures, unless that has failed. Without it, each figure falls back on its own frame. */
+  function canDraw() {
+    if (hasPictureScript !== undefined) return hasPictureScript;
+    const onerror = () => {
+      hasPictureScript = false;
+      labs.forEach((lab) => { lab.removeAttribute('data-drawing'); near.unobserve(lab); near.observe(lab); });
+    };
+    const { nonce } = /** @type {HTMLElement} */ (script) ?? {};
+    try {
+      document.head.append(make('script', { src: new URL('embed/figures.js', BESIDE), nonce, onerror }));
+      hasPictureScript = true;
+    } catch {
+      // A host that requires Trusted Types lets no script add another.
+      hasPictureScript = false;
+    }
+    return hasPictureScript;
+  }
+
   /** @type {(text: string, theme: string) => HTMLElement} */
   function pictureOf(text, theme) {
-    if (!pictureScript) {
-      // Without it, each figure falls back on its own frame.
-      const onerror = () => labs.forEach((lab) => { lab.removeAttribute('data-drawing'); near.unobserve(lab); near.observe(lab); });
-      const { nonce } = /** @type {HTMLElement} */ (script) ?? {};
-      pictureScript = make('script', { src: new URL('embed/figures.js', BESIDE), nonce, onerror });
-      document.head.append(/** @type {Node} */ (pictureScript));
-    }
     const picture = make('netsplit-picture');
     picture.setAttribute('text', text);
     picture.setAttribute('theme', theme);
@@ -356,7 +380,7 @@
       this.ready = new Promise((resolve, reject) => { this.settle = { resolve, reject }; });
       // Whoever waits for it is told; if nobody does, nobody need be.
       this.ready.catch(() => {});
-      const caption = this.#text.match(/^\s*"(.+)"/m)?.[1];
+      const caption = shownPartOf(this.#text).match(/^\s*"(.+)"/m)?.[1];
       const name = this.getAttribute('scenario') || this.getAttribute('lesson') || caption || 'a run';
       const title = this.title || 'Netsplit lab: ' + name;
       const { theme } = this;
@@ -377,7 +401,7 @@
       this.#resumes = false;
       this.#text = this.#givenText();
       this.#isLost = this.#hasLostText();
-      const height = this.#text && this.matches(FIGURE) && heightOfDrawing(this.#text);
+      const height = this.#text && this.matches(FIGURE) && canDraw() && heightOfDrawing(this.#text);
       this.toggleAttribute('data-drawing', !!height);
       this.removeAttribute('data-drawn');
       this.removeAttribute('data-paper');
@@ -406,9 +430,10 @@
     #posters() {
       const poster = this.getAttribute('poster');
       if (this.#isLost) return [make('pre', { textContent: LOST_TEXT })];
-      if (this.#text && !poster && !this.querySelector('img, svg')) {
-        const textContent = QUESTION.test(this.#text) ? this.#text.replace(ANSWERS, '') : this.#text;
-        return [make('pre', { className: 'poster', textContent }), pictureOf(this.#text, this.theme)];
+      // Beside a poster, paper would get the content, and so the answers of a question.
+      if (this.#text && (!poster || isQuestion(this.#text)) && !this.querySelector('img, svg')) {
+        const text = make('pre', { className: 'poster', textContent: shownPartOf(this.#text) });
+        return canDraw() ? [text, pictureOf(this.#text, this.theme)] : [text];
       }
       const slot = make('slot', { className: poster ? 'paper' : 'poster' });
       slot.onslotchange = () => this.#box.toggleAttribute('data-own', slot.assignedElements().length > 0);
@@ -582,7 +607,7 @@
   hostSheet.replaceSync(`
     @media screen {
       ${FIGURE} + *, netsplit-lab[data-picture] + * { display: none !important }
-      ${PICTURE} { cursor: pointer }
+      ${PICTURE}[role=button] { cursor: pointer }
     }
     ${FIGURE}:is([data-paper], [data-question]) + * { display: none !important }
     foreignObject > section netsplit-lab:is([data-fence], [data-picture]) { --netsplit-slide: 1; height: 470px !important; flex: none; margin: 0 }
@@ -624,7 +649,7 @@
       figures.set(block, figure);
     }
     if (figure.getAttribute('sequence') !== text) figure.setAttribute('sequence', text);
-    figure.toggleAttribute('data-question', QUESTION.test(text));
+    figure.toggleAttribute('data-question', isQuestion(text));
     if (figure.nextElementSibling !== block) block.before(figure);
     adoptSheet();
     return figure;
@@ -632,27 +657,37 @@
 
   // ---- Pictures that were made beforehand -------------------------------------------------------------------
 
+  /** @param {string} source A link, or the file of a picture. */
+  const payloadIn = (source) => source.match(/#sequence=([\w.-]+)/)?.[1];
   /**
-   * Without a link around it, a picture is its own button.
-   * @param {Element} picture
+   * The sequence in the file at each address that has been read. A logo or an exam question has none.
+   * @type {Map<string, string | undefined>}
    */
-  function offerPicture(picture) {
+  const payloads = new Map();
+
+  /**
+   * Without a link around it, a picture is its own button if its file has a sequence.
+   * @param {HTMLImageElement} picture
+   */
+  async function offerPicture(picture) {
     adoptSheet();
-    if (picture.closest('a, netsplit-lab')) return;
+    const { src } = picture;
+    if (picture.closest('a, netsplit-lab') || !/[./]svg/i.test(src)) return;
+    // Then the file comes from the browser's cache.
+    if (!picture.complete) await new Promise((resolve) => picture.addEventListener('load', resolve));
+    if (!payloads.has(src)) payloads.set(src, payloadIn(await (await fetch(src)).text()));
+    if (!payloads.get(src)) return;
     picture.setAttribute('tabindex', '0');
     picture.setAttribute('role', 'button');
   }
 
   /**
-   * Puts the live figure in a picture's place. Its sequence is in its link, or else in its file.
+   * Puts the live figure in a picture's place.
    * @param {HTMLImageElement} picture
+   * @param {string} sequence
    */
-  async function bringAlive(picture) {
-    const link = picture.closest('a');
-    const source = link?.href ?? (await (await fetch(picture.src)).text());
-    const sequence = source.match(/#sequence=([\w.-]+)/)?.[1];
-    const block = link || picture;
-    if (!sequence) throw new Error('the picture has no sequence');
+  function bringAlive(picture, sequence) {
+    const block = picture.closest('a') || picture;
     if (block.previousElementSibling?.matches('[data-picture]')) return;
     const figure = new NetsplitLab();
     for (const [name, value] of Object.entries({ 'data-picture': '', resize: '0', sequence })) figure.setAttribute(name, value);
@@ -667,8 +702,11 @@
     const picture = target.closest?.(PICTURE) || target.closest?.('a[href*="#sequence="]')?.querySelector(PICTURE);
     const isPlain = !(event.ctrlKey || event.metaKey || event.shiftKey) && (!('key' in event) || event.key === 'Enter');
     if (!(picture instanceof HTMLImageElement) || !isPlain) return;
+    const link = picture.closest('a');
+    const sequence = link ? payloadIn(link.href) : payloads.get(picture.src);
+    if (!sequence) return;
     event.preventDefault();
-    bringAlive(picture).catch((error) => tell(picture, 'error', { text: error.message }));
+    bringAlive(picture, sequence);
   }
 
   addEventListener('click', onPicture, true);
@@ -696,7 +734,9 @@
       retry = setTimeout(updateFigures, 50);
       return;
     }
-    document.querySelectorAll(PICTURE).forEach(offerPicture);
+    for (const picture of /** @type {NodeListOf<HTMLImageElement>} */ (document.querySelectorAll(PICTURE))) {
+      offerPicture(picture).catch((error) => tell(picture, 'error', { text: error.message }));
+    }
     // A host that copies its HTML copies figures too, so the document is asked for them.
     const unused = new Set(document.querySelectorAll(FIGURE));
     for (const pre of document.querySelectorAll(BLOCK)) {

@@ -17,7 +17,7 @@
    * @typedef {HTMLElement & { theme: string, start(options?: object): void, address(options: object): string, frame: unknown }} Lab
    * @typedef {{ light: string, dark: string }} Themes
    * @typedef {{ paper: string, screen?: Themes, answer?: Themes, hasSteps: boolean,
-   *   labels: { open: string, reveal: string } }} Drawn
+   *   labels: { open?: string, reveal: string } }} Drawn
    */
 
   const sheet = new CSSStyleSheet();
@@ -200,7 +200,7 @@
       this.#paper.replaceChildren(svgOf(drawn.paper));
       this.lab.toggleAttribute('data-paper', true);
       if (!drawn.screen) return;
-      const open = button(drawn.labels.open, () => {
+      const open = button(drawn.labels.open ?? '', () => {
         open.textContent = `${drawn.labels.open} …`;
         this.lab.start(drawn.hasSteps ? {} : { edit: 1 });
       });
@@ -213,7 +213,8 @@
       });
       // The editor would show the answer, whereas stepping does not.
       const ofQuestion = drawn.hasSteps ? [reveal, open] : [reveal];
-      this.#buttons.replaceChildren(...(drawn.answer && !this.#isRevealed ? ofQuestion : [open]));
+      const ofOthers = drawn.labels.open ? [open] : [];
+      this.#buttons.replaceChildren(...(drawn.answer && !this.#isRevealed ? ofQuestion : ofOthers));
       this.lab.toggleAttribute('data-drawn', true);
       this.#paint();
       this.fit();

@@ -34,7 +34,7 @@ const WAYS_IN: [(&str, &[&str], usize); 11] = [
 const MOST_MODULES: usize = 95;
 /// The script that other pages load to embed this one, and its budget in bytes with gzip, which every host supports.
 const EMBED: &str = "embed.js";
-const EMBED_BUDGET: usize = 7_000;
+const EMBED_BUDGET: usize = 7_500;
 
 /// The size of one or more files, in bytes.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -193,7 +193,7 @@ mod tests {
         for (first, register) in [(first + 1, register), (first, register + 1)] {
             assert!(checked(first, register, 0).unwrap_err().starts_with("over budget: CAP lab."));
         }
-        assert!(checked(0, 0, EMBED_BUDGET + 1).unwrap_err().contains("embed.js is 7001 bytes"));
+        assert!(checked(0, 0, EMBED_BUDGET + 1).unwrap_err().contains("embed.js is 7501 bytes"));
     }
 
     #[test]

@@ -79,8 +79,8 @@ async fn a_picture_fetches_nothing_until_it_is_pressed() {
             &format!("<p><a href='https://example.org/{fragment}'>{image}</a></p><p>{image}</p>"),
         )
         .await;
-        let fetched =
-            "performance.getEntriesByType('resource').map(({ name }) => name.split('/').pop()).sort()";
+        page.until("the file has a sequence", "all('img[role=button]').length === 1").await;
+        let fetched = "[...new Set(performance.getEntriesByType('resource').map(({ name }) => name.split('/').pop()))].sort()";
         assert_eq!(page.at_rest(fetched).await, json!(["embed.js", "notes-1.svg"]));
         for number in [1, 0] {
             page.tap(&format!("all('img[title]')[{number}]")).await;
@@ -90,6 +90,39 @@ async fn a_picture_fetches_nothing_until_it_is_pressed() {
             page.script("scrollTo(0, 0);").await;
         }
         assert_eq!(page.look("all('[data-picture]').length").await, 2);
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn a_logo_is_no_figure_and_its_link_is_followed() {
+    tell("logo", async |story| {
+        let site = Host::new()
+            .with_page("/logo.svg", "<svg xmlns='http://www.w3.org/2000/svg'/>")
+            .with_page("/other.html", format!("{HEAD}<p id=other>Other</p>"));
+        let logo = "<img src=logo.svg alt=Logo title=Netsplit width=100 height=100>";
+        let page = &article(story, site, &format!("<a href=other.html>{logo}</a>{logo}")).await;
+        assert_eq!(page.at_rest("all('[role=button]').length").await, 0);
+        page.tap("all('a img')[0]").await;
+        page.until("the link is followed", "all('#other').length === 1").await;
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn the_placeholder_of_a_question_has_only_its_setup() {
+    tell("placeholders", async |story| {
+        let lines = ["1. show question", "Show  Question", "- show, question only", "show ques&shy;tion"];
+        let fence = |line| {
+            format!(
+                "<pre class=netsplit>raft 3 # Secret\n\"Secret\"\n{line}\n2. S1 is elected\n3. expect S1 leads\n\
+                 S1 crashes</pre>"
+            )
+        };
+        let page = &article(story, Host::new(), &lines.map(fence).concat()).await;
+        let placeholders = "all('netsplit-lab').map((lab) => lab.shadowRoot.querySelector('pre').textContent)";
+        let is_setup = "(text) => text.endsWith('2. S1 is elected') && !text.includes('Secret')";
+        assert_eq!(page.look(&format!("{placeholders}.filter({is_setup}).length")).await, lines.len());
     })
     .await;
 }

@@ -211,6 +211,24 @@ async fn a_lab_asks_a_strict_host_for_nothing_but_its_script_and_its_frame() {
 }
 
 #[tokio::test]
+async fn under_trusted_types_a_fence_becomes_a_frame() {
+    tell("fence-of-a-strict-host", async |story| {
+        // The browser logs an error to the console when it enforces the host's policy.
+        story.fails_on_purpose();
+        let script = format!("<script src={}embed.js></script>", netsplit());
+        let host = Host::new()
+            .with_page("/", host_page(&script, "<pre class=netsplit>messages A B\nA sends m to B</pre>"))
+            .with_header("Content-Security-Policy", "require-trusted-types-for 'script'")
+            .open("localhost");
+        let page = story.cold().await;
+        page.visit(&host).await;
+        page.enter_figure("document.querySelector('netsplit-lab')").await;
+        page.until("the message is drawn", "all('.diagram-arrow').length > 0").await;
+    })
+    .await;
+}
+
+#[tokio::test]
 async fn a_frame_without_an_address_takes_its_run_from_its_own_text() {
     tell("frame-from-text", async |story| {
         let document: Value = json!({
