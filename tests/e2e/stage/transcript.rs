@@ -84,3 +84,28 @@ async fn a_fence_shows_its_answer_on_a_tap_and_prints_as_the_question() {
     })
     .await;
 }
+
+#[tokio::test]
+async fn the_link_for_students_shows_the_settings_and_tells_no_answer() {
+    tell("students-link", async |story| {
+        let text = "quorums 3\nshow question\nset r=1, w=1\nS1 writes A, reaching nobody\nS3 reads\n\
+                    expect the read returns nothing";
+        let page = story.open(&link::fragment(text, None)).await;
+        page.click("button(/^Show the answer$/)").await;
+        page.click("button(/^Share$/)").await;
+        let link = page.until("there is a link", "all('.share-link input')[0]?.value").await;
+        let (_, fragment) = link.as_str().and_then(|link| link.split_once('#')).unwrap();
+
+        let page = story.open(&format!("#{fragment}&step=5")).await;
+        let all = "document.querySelector('.app').textContent";
+        let words =
+            page.until("the question is drawn", &format!("{all}.includes('S3 reads') && {all}")).await;
+        let words = words.as_str().unwrap();
+        assert!(words.contains("set r=1, w=1"), "{words}");
+        assert!(
+            !["nothing", "stale", "x = A", "Show the answer"].iter().any(|it| words.contains(it)),
+            "{words}"
+        );
+    })
+    .await;
+}

@@ -105,6 +105,12 @@ impl Draft {
         !self.is_question || self.line(step).zip(self.show.about_line).is_some_and(is_above)
     }
 
+    /// Whether its picture follows the lines one by one. That of a history does not, nor the strip of a question.
+    pub fn has_steps(&self) -> bool {
+        let is_strip = self.is_question && self.picture() == Some(Picture::Logs);
+        !is_strip && !matches!(self.transcript, Some(Transcript::History(_)))
+    }
+
     /// Its typed logs, if it has any.
     pub fn typed_rows(&self) -> Vec<TypedRow> {
         question::typed_rows(&self.plan)

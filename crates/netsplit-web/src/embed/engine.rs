@@ -3,7 +3,6 @@
 //! It shows nothing, and so loads nothing of the stage, the controls or the editor.
 
 use gloo::events::EventListener;
-use netsplit_scenarios::sequence::transcript::Transcript;
 use netsplit_scenarios::sequence::{self, Draft, Picture};
 use netsplit_view::picture::sequence::Sheet;
 use netsplit_view::picture::strip::{self, StripOptions};
@@ -62,22 +61,35 @@ pub fn pictures(request: &Value) -> Result<Value, ReplayError> {
     let on_screen = |draft: &Draft| {
         let sheet = match (width, height) {
             (None, _) => return Ok(Value::Null),
+            (Some(width), _) if draft.is_question() && draft.picture() == Some(Picture::Logs) => {
+                return Ok(in_themes(&|theme| {
+                    strip::svg(draft, StripOptions { theme, width, page: Some("") })
+                }));
+            }
             (Some(width), None) => Sheet::in_width(draft, width, Some("")),
             (Some(width), Some(height)) => Sheet::of(draft, Some(StageSize { width, height }), Some("")),
         };
-        sheet.map(|sheet| json!({ "light": sheet.svg(Theme::Light), "dark": sheet.svg(Theme::Dark) }))
+        sheet.map(|sheet| in_themes(&|theme| sheet.svg(theme)))
     };
-    let has_steps = !matches!(draft.transcript(), Some(Transcript::History(_)));
+    let has_steps = first.has_steps();
+    let is_only_question = draft.show().is_only_question;
+    let open = match (has_steps, is_only_question) {
+        (true, false) => Some(say!("Step through or edit")),
+        (true, true) => Some(say!("Step through")),
+        (false, false) => Some(say!("Edit")),
+        (false, true) => None,
+    };
     Ok(json!({
         "paper": on_paper(first)?,
         "screen": on_screen(first)?,
-        "answer": if question.is_some() { on_screen(&draft)? } else { Value::Null },
+        "answer": if question.is_some() && !is_only_question { on_screen(&draft)? } else { Value::Null },
         "hasSteps": has_steps,
-        "labels": {
-            "open": if has_steps { say!("Step through or edit") } else { say!("Edit") },
-            "reveal": say!("Show the answer"),
-        },
+        "labels": { "open": open, "reveal": say!("Show the answer") },
     }))
+}
+
+fn in_themes(svg: &dyn Fn(Theme) -> String) -> Value {
+    json!({ "light": svg(Theme::Light), "dark": svg(Theme::Dark) })
 }
 
 /// A cluster shows one moment, so paper gets its strip.

@@ -10,6 +10,7 @@ use netsplit_words::say;
 use crate::browser::{self, address};
 use crate::state::model::Model;
 use crate::state::model::sequence::OpenSequence;
+use crate::state::model::sequence::opening::refused;
 
 /// An image type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,7 +29,7 @@ pub enum Kind {
 
 /// An image.
 pub struct Image {
-    /// Its file.
+    /// Its file. It is empty if there is none, and then the warning says why.
     pub svg: String,
     /// What its reader must be told about it.
     pub warning: Option<String>,
@@ -37,12 +38,12 @@ pub struct Image {
 /// The image types that the model has. The time of a sequence is artificial, so it has no timed diagram.
 pub fn kinds(model: &Model) -> &'static [Kind] {
     const OF_SEQUENCE: [Kind; 6] = [
-        Kind::Question,
         Kind::Diagram,
         Kind::Slide,
         Kind::Strip,
         Kind::Moment(What::Stage),
         Kind::Moment(What::History),
+        Kind::Question,
     ];
     const OF_RUN: [Kind; 4] = [
         Kind::Moment(What::Stage),
@@ -53,7 +54,7 @@ pub fn kinds(model: &Model) -> &'static [Kind] {
     match model.sequence().map(OpenSequence::draft) {
         Some(draft) if draft.is_question() => &[Kind::Question],
         Some(draft) if draft.transcript().is_some() => &[Kind::Diagram, Kind::Question],
-        Some(draft) => &OF_SEQUENCE[usize::from(!draft.show().is_question)..],
+        Some(_) => &OF_SEQUENCE,
         None => &OF_RUN,
     }
 }
@@ -61,7 +62,7 @@ pub fn kinds(model: &Model) -> &'static [Kind] {
 /// The image type that is offered first. A sequence chooses it as it does for `netsplit picture`.
 pub fn usual_kind(model: &Model) -> Kind {
     match model.sequence().map(|it| (it.picture(), it.draft().picture())) {
-        Some(_) if kinds(model) == [Kind::Question] => Kind::Question,
+        _ if model.sequence().is_some_and(|it| it.draft().show().is_question) => Kind::Question,
         Some((Picture::Diagram, _)) => Kind::Diagram,
         Some((Picture::Logs, _) | (_, None)) => Kind::Strip,
         Some((Picture::Cluster, Some(_))) | None => Kind::Moment(What::Stage),
@@ -78,7 +79,7 @@ pub fn picture(model: &Model, kind: Kind, colours: Colours) -> Image {
         (Kind::Question, Some(draft)) => match draft.question() {
             Ok(question) if question.picture() == Some(Picture::Logs) => strip(&question, colours),
             Ok(question) => diagram(&question, None, colours),
-            Err(error) => Image { svg: String::new(), warning: Some(error.to_string()) },
+            Err(refusal) => Image { svg: String::new(), warning: Some(refused(&refusal)) },
         },
         (Kind::Strip, Some(draft)) => strip(draft, colours),
         (Kind::Diagram | Kind::Slide, Some(draft)) => {

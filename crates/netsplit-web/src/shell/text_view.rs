@@ -17,6 +17,10 @@ const EVENTS: usize = 20;
 
 /// Renders the text alternative to the stage, or to both stages when comparing.
 pub fn text_view(model: &Model) -> Html {
+    // The run of a question only stands in, and its picture has a description of its own.
+    if model.shows_question() {
+        return Html::default();
+    }
     if model.sides().versus().is_none() {
         return of_run(model.session(), "text-view-title", say!("The state in words"));
     }

@@ -14,6 +14,7 @@ pub(crate) fn line(model: &Model, sequence: &OpenSequence) -> Html {
     let content = match sequence.choosing() {
         Some(choosing) => return question(model, choosing),
         None if !sequence.draft().has_system() => return no_system(),
+        None if model.shows_question() && !model.shows_transcript() => return system(sequence),
         None if model.layout().rows.sentence == 0.0 && model.shows_transcript() => return Html::default(),
         // The picture of a history has all its results.
         None if matches!(sequence.draft().transcript(), Some(Transcript::History(_))) => {
@@ -34,6 +35,17 @@ pub(crate) fn line(model: &Model, sequence: &OpenSequence) -> Html {
                 <p class="fails">{ say!("Line {line}: {problem}", line = note.line, problem = note.sentences.concat()) }</p>
             }
             { content }
+        </div>
+    }
+}
+
+/// A question has no results to tell, but its reader needs the settings, and sees no text that has them.
+fn system(sequence: &OpenSequence) -> Html {
+    let draft = sequence.draft();
+    html! {
+        <div class="line-say is-alone">
+            <h3>{ draft.title().unwrap_or(say!("Question")) }</h3>
+            <p translate="no">{ draft.settings().join(" · ") }</p>
         </div>
     }
 }

@@ -2,7 +2,6 @@
 
 use netsplit_scenarios::sequence::Picture;
 use netsplit_scenarios::sequence::offers::OfferKind;
-use netsplit_scenarios::sequence::transcript::Transcript;
 use netsplit_words::say;
 use yew::prelude::{Html, html};
 
@@ -21,16 +20,11 @@ pub(crate) fn transport(app: &AppHandle, model: &Model, sequence: &OpenSequence)
             if let Some(choosing) = sequence.choosing() {
                 { choice(app, choosing) }
             } else {
-                if has_steps(sequence) { { steps(app, model, sequence) } } else { <span class="place" /> }
+                if sequence.draft().has_steps() { { steps(app, model, sequence) } } else { <span class="place" /> }
                 { ways_on(app, model, sequence) }
             }
         </section>
     }
-}
-
-/// A history is one picture, in which no line comes before another.
-fn has_steps(sequence: &OpenSequence) -> bool {
-    !matches!(sequence.draft().transcript(), Some(Transcript::History(_)))
 }
 
 /// In a phone's article, “Show how” and “Edit” leave room only for the steps.
@@ -83,7 +77,9 @@ fn ways_on(app: &AppHandle, model: &Model, sequence: &OpenSequence) -> Html {
     let run = if is_narrow || has_switch { say!("Let it run") } else { say!("Let it run from here") };
     // One button turns into the other, so that it keeps the focus.
     let turn = match sequence.draft().is_question() {
-        true => Some(does(ButtonStyle::Framed, say!("Show the answer"), SequenceChange::Reveal)),
+        true => sequence
+            .offers_answers()
+            .then(|| does(ButtonStyle::Framed, say!("Show the answer"), SequenceChange::Reveal)),
         false => (has_switch && model.sequence_lock().is_none())
             .then(|| does(ButtonStyle::Quiet, switch, SequenceChange::ShowText(!shows_text))),
     };

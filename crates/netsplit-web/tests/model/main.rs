@@ -46,6 +46,7 @@ mod own_protocols;
 mod param_form;
 mod presenting;
 mod puzzles;
+mod questions;
 #[path = "../browser/search.rs"]
 mod search_everywhere;
 mod sentences;

@@ -2,14 +2,13 @@
 
 use netsplit_scenarios::lesson::solution::{CheckRequest, check};
 use netsplit_scenarios::link::fragment::parse_fragment;
-use netsplit_scenarios::sequence::{Picture, link};
+use netsplit_scenarios::sequence::Picture;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::Intervention;
 use netsplit_web::files::render::{Kind, kinds};
 use netsplit_web::state::model::sequence::SequenceChange;
 use netsplit_web::state::msg::Msg;
 
-use crate::layout::{open, viewport};
 use crate::sequences::Author;
 
 #[test]
@@ -37,25 +36,6 @@ fn typing_leads_from_a_protocol_to_a_history_and_undoing_leads_back() {
         author.0.update(Msg::Undo);
     }
     assert!(author.sequence().has_cluster() && author.sequence().picture() == Picture::Cluster);
-}
-
-#[test]
-fn a_reader_sees_the_question_until_asking_and_an_author_sees_the_answer() {
-    for text in [
-        "messages A B\nshow question\nA does a\nis a before a?",
-        "raft 3\nshow question\nwho can be elected?\nexpect S1 leads",
-    ] {
-        let answers =
-            |reader: &Author| reader.sequence().notes().iter().flat_map(|note| &note.sentences).count();
-        let fragment = link::fragment(text, None);
-        let mut reader = Author(open("embed=1", &fragment, viewport(688, 540, false)));
-        reader.change(SequenceChange::ShowText(true));
-        assert!(answers(&reader) == 0 && !reader.0.shows_sequence_text() && !reader.sequence().has_cluster());
-        assert_eq!(kinds(&reader.0), [Kind::Question]);
-        reader.change(SequenceChange::Reveal);
-        assert!(answers(&reader) > 0 && answers(&reader) == answers(&Author::of_link(&fragment)));
-        assert_eq!(reader.sequence().text(), text);
-    }
 }
 
 #[test]

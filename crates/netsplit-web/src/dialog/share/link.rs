@@ -19,8 +19,8 @@ const LIGHTS: [(usize, &str); 4] = [
     (usize::MAX, word!("fits a file")),
 ];
 
-/// The link to this moment.
-pub(super) fn draw(app: &AppHandle, fragment: &str) -> Html {
+/// The link to this moment, or to the students' copy of a question.
+pub(super) fn draw(app: &AppHandle, fragment: &str, is_for_students: bool) -> Html {
     let link = [&address::page(), fragment].concat();
     let length = link.chars().count();
     let (digest, second, step, time) = app.read(|model| {
@@ -40,7 +40,9 @@ pub(super) fn draw(app: &AppHandle, fragment: &str) -> Html {
     };
     html! {
         <>
-            if app.read(|model| model.sequence().is_some()) {
+            if is_for_students {
+                <p>{ say!("This link is for students. It opens the question, and holds none of the answers.") }</p>
+            } else if app.read(|model| model.sequence().is_some()) {
                 <p>{ say!("This link holds the whole text, and opens it at this line.") }</p>
             } else {
                 <p>{ say!("This link opens the same run, event for event, paused at this moment.") }</p>

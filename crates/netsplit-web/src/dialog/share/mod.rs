@@ -23,6 +23,7 @@ use crate::files::scorm::Package;
 use crate::files::{raster, render};
 use crate::parts::{ANALYSIS, GRADING};
 use crate::state::model::Model;
+use crate::state::model::sequence::{OpenSequence, StudentsCopy};
 use crate::state::stage_contract::AppHandle;
 use crate::widgets::notices::awaited;
 
@@ -35,6 +36,17 @@ pub(super) struct Sharing {
     shown: Section,
     /// The fragment that opens this moment.
     fragment: String,
+    /// What is shared of a question, unless its answers are wanted too.
+    students_copy: Option<Result<StudentsCopy, String>>,
+    with_answers: bool,
+}
+
+/// A message to the dialog.
+pub(super) enum SharingMsg {
+    /// Shows another section.
+    Show(Section),
+    /// Sets whether the link of a question has its answers.
+    WithAnswers(bool),
 }
 
 /// The properties of the dialog.
@@ -93,6 +105,7 @@ fn sections(model: &Model) -> Vec<Section> {
     let applies = |section: &Section| match section {
         Section::Scorm => Package::is_offered(model),
         Section::Exercise => exercise::is_offered(model),
+        Section::Trace => !model.shows_question(),
         _ => true,
     };
     SECTIONS.iter().copied().filter(applies).collect()
@@ -126,11 +139,19 @@ impl Section {
         }
     }
 
-    fn draw(self, app: &AppHandle, fragment: &str) -> Option<Html> {
+    /// Whether it hands out the link.
+    fn has_link(self) -> bool {
+        matches!(self, Self::Link | Self::Qr | Self::Embed)
+    }
+
+    fn draw(self, app: &AppHandle, fragment: &str, copy: Option<&StudentsCopy>) -> Option<Html> {
+        let fragment = copy.map_or(fragment, |copy| &copy.fragment);
         Some(match self {
-            Self::Link => link::draw(app, fragment),
+            Self::Link => link::draw(app, fragment, copy.is_some()),
             Self::Qr => qr::draw(fragment),
-            Self::Embed => html! { <Embedding app={app.clone()} fragment={fragment.to_owned()} /> },
+            Self::Embed => {
+                html! { <Embedding app={app.clone()} fragment={fragment.to_owned()} copy={copy.cloned()} /> }
+            }
             Self::Scorm => (need(&GRADING)?.scorm_tab)(app),
             Self::Picture => (need(&ANALYSIS)?.picture_tab)(app, fragment),
             Self::Trace => (need(&ANALYSIS)?.trace_tab)(app),
@@ -159,29 +180,52 @@ pub(crate) fn picture_tab(app: &AppHandle, fragment: &str) -> Html {
 }
 
 impl Component for Sharing {
-    type Message = Section;
+    type Message = SharingMsg;
     type Properties = DialogProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        Self { shown: Section::Link, fragment: ctx.props().app.read(Model::shared) }
+        ctx.props().app.read(|model| Self {
+            shown: Section::Link,
+            fragment: model.shared(),
+            students_copy: model.students_copy(),
+            with_answers: false,
+        })
     }
 
-    fn update(&mut self, ctx: &Context<Self>, section: Section) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, msg: SharingMsg) -> bool {
         if self.shown == Section::Exercise {
             // That section adds markers to the script.
             self.fragment = ctx.props().app.read(Model::shared);
         }
-        self.shown = section;
+        match msg {
+            SharingMsg::Show(section) => self.shown = section,
+            SharingMsg::WithAnswers(is_on) => self.with_answers = is_on,
+        }
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let app = &ctx.props().app;
+        let copy = self.students_copy.as_ref().filter(|_| self.shown.has_link());
+        let has_choice =
+            copy.is_some() && app.read(|model| model.sequence().is_some_and(OpenSequence::offers_answers));
+        let content = match copy.filter(|_| !self.with_answers).map(Result::as_ref).transpose() {
+            Ok(copy) => self.shown.draw(app, &self.fragment, copy).unwrap_or_else(|| awaited(app)),
+            Err(refusal) => html! { <p role="status"><b>{ refusal }</b></p> },
+        };
+        let with_answers = self.with_answers;
+        let onchange = ctx.link().callback(move |_| SharingMsg::WithAnswers(!with_answers));
         html! {
             <div class="sharing-sections">
-                { tabs(&app.read(sections), self.shown, &ctx.link().callback(|section| section)) }
+                { tabs(&app.read(sections), self.shown, &ctx.link().callback(SharingMsg::Show)) }
                 <div class="share" id="share-section" role="tabpanel" aria-labelledby={self.shown.tab_id()}>
-                    { self.shown.draw(app, &self.fragment).unwrap_or_else(|| awaited(app)) }
+                    if has_choice {
+                        <label class="check">
+                            <input type="checkbox" checked={with_answers} {onchange} />
+                            { say!("With the answers") }
+                        </label>
+                    }
+                    { content }
                 </div>
             </div>
         }

@@ -13,6 +13,7 @@ use super::SharingProps;
 use crate::files::film::{self, NoFilm, Shot};
 use crate::files::render::{self, Image, Kind, file_name, short};
 use crate::files::{raster, save};
+use crate::state::model::Model;
 use crate::state::msg::Msg;
 use crate::widgets::button::{ButtonStyle, button};
 use crate::widgets::copying::{Clip, CopyButton};
@@ -84,9 +85,12 @@ impl Component for PictureSection {
                     { self.choose_theme(ctx) }
                 </div>
                 if let Some(warning) = warning { <p role="status"><b>{ warning }</b></p> }
-                <img class="picture-shown" src={raster::address(&svg)} alt={say!("The picture as it will be saved")} />
-                { self.buttons(ctx, &svg) }
-                { self.film(ctx) }
+                if !svg.is_empty() {
+                    <img class="picture-shown" src={raster::address(&svg)} alt={say!("The picture as it will be saved")} />
+                    { self.buttons(ctx, &svg) }
+                }
+                // A video shows the cluster, which hides no answer.
+                if self.what != Kind::Question { { self.film(ctx) } }
             </>
         }
     }
@@ -128,10 +132,18 @@ impl PictureSection {
         }
     }
 
+    /// A title may state the answer, so the file of a question is not named after it.
+    fn file_name(&self, model: &Model, ending: &str) -> String {
+        match self.what {
+            Kind::Question => format!("netsplit-{}.{ending}", short(self.what)),
+            what => file_name(model, short(what), ending),
+        }
+    }
+
     /// The buttons that save and copy the image.
     fn buttons(&self, ctx: &Context<Self>, svg: &str) -> Html {
         let app = ctx.props().app.clone();
-        let name = |ending| app.read(|model| file_name(model, short(self.what), ending));
+        let name = |ending| app.read(|model| self.file_name(model, ending));
         let save_svg = {
             let (app, svg, name) = (app.clone(), svg.to_owned(), name("svg"));
             Callback::from(move |_| save::text(&app, &name, &svg, "image/svg+xml"))
@@ -159,7 +171,7 @@ impl PictureSection {
 
     fn save_png(&self, ctx: &Context<Self>, svg: &str, scale: f64, factor: &'static str) -> Html {
         let app = ctx.props().app.clone();
-        let name = app.read(|model| file_name(model, short(self.what), "png"));
+        let name = app.read(|model| self.file_name(model, "png"));
         let svg = svg.to_owned();
         let onclick = Callback::from(move |_| {
             let (app, svg, name) = (app.clone(), svg.clone(), name.clone());

@@ -4,13 +4,14 @@ mod fields;
 mod form;
 
 use netsplit_words::say;
-use yew::prelude::{Callback, Component, Context, Html, html};
+use yew::prelude::{Callback, Component, Context, Html, Properties, html};
 
-use super::SharingProps;
 use super::text::selectable;
 use crate::browser::address;
 use crate::files::scorm::Package;
+use crate::state::model::sequence::StudentsCopy;
 use crate::state::options::Lock;
+use crate::state::stage_contract::AppHandle;
 use crate::widgets::button::ButtonStyle;
 use crate::widgets::copying::{Clip, CopyButton};
 use crate::widgets::local_link;
@@ -27,12 +28,23 @@ pub(super) struct Embedding {
     form: Form,
 }
 
+/// The properties of the embed section.
+#[derive(PartialEq, Properties)]
+pub(super) struct EmbedProps {
+    /// The model and its messages.
+    pub app: AppHandle,
+    /// The fragment that opens this moment.
+    pub fragment: String,
+    /// What is embedded in place of a question's text.
+    pub copy: Option<StudentsCopy>,
+}
+
 /// An edit to the form.
 type Choice = Box<dyn FnOnce(&mut Form)>;
 
 impl Component for Embedding {
     type Message = Choice;
-    type Properties = SharingProps;
+    type Properties = EmbedProps;
 
     fn create(ctx: &Context<Self>) -> Self {
         let params = ctx.props().app.read(|model| model.session().run().about().params);
@@ -45,9 +57,11 @@ impl Component for Embedding {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let SharingProps { app, fragment } = ctx.props();
-        let (title, start) =
-            app.read(|model| (model.title().to_owned(), model.fragment(&Default::default())));
+        let EmbedProps { app, fragment, copy } = ctx.props();
+        let (title, start) = match copy.clone() {
+            Some(StudentsCopy { title, fragment }) => (title, fragment),
+            None => app.read(|model| (model.title().to_owned(), model.fragment(&Default::default()))),
+        };
         let page = address::page();
         let place = Place { page: &page, title: &title, moment: fragment, start: &start };
         let (markup, shown) = (self.form.markup(&place), self.form.address(&place));

@@ -27,6 +27,7 @@ use netsplit_sim::id::NodeId;
 use netsplit_sim::time::SimTime;
 use netsplit_view::sequence::anomalies::Anomaly;
 pub use notes::{Note, NoteTone};
+pub use opening::StudentsCopy;
 pub use pointing::Choosing;
 
 use super::{Effects, Model};
@@ -90,6 +91,7 @@ pub struct OpenSequence {
     reading_ms: Option<f64>,
     /// Whether the reader has asked for the text where it is not shown anyway.
     wants_text: bool,
+    offers_answers: bool,
     /// Whether the list of the system's lines is open below the text.
     lists_lines: bool,
     /// The lesson and the step whose run it is, if any.
@@ -203,6 +205,12 @@ impl OpenSequence {
 
     fn change(&mut self, model: &mut Model, change: SequenceChange) -> Effects {
         model.revision += 1;
+        // Any other change would play the text anew, with its answers.
+        let is_for_question = matches!(change, SequenceChange::Cursor(_))
+            || change == SequenceChange::Reveal && self.offers_answers;
+        if self.draft.is_question() && !is_for_question {
+            return Effects::default();
+        }
         match change {
             SequenceChange::Type(text, cursor) => return self.type_text(model, Version { text, cursor }),
             SequenceChange::Cursor(line) if line == self.cursor() => {}
@@ -270,9 +278,14 @@ impl Model {
         self.sequence().is_some_and(|it| it.draft.transcript().is_some())
     }
 
+    /// Whether a question is shown without its answers.
+    pub fn shows_question(&self) -> bool {
+        self.sequence().is_some_and(|it| it.draft.is_question())
+    }
+
     /// Whether the verdicts of the run would be meaningless, or give a question's answer away.
     pub(crate) fn hides_run(&self) -> bool {
-        self.sequence().is_some_and(|it| it.draft.is_question()) || self.shows_transcript()
+        self.shows_question() || self.shows_transcript()
     }
 
     /// Whether a sequence's text stands beside the stage.

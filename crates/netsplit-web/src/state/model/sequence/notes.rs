@@ -82,6 +82,8 @@ impl OpenSequence {
         // A tick at the rows of a history would seem to say that it is consistent.
         let is_history = matches!(self.draft.transcript(), Some(Transcript::History(_)));
         let sign = match tone {
+            // After a question, a tick would read as “yes”.
+            _ if self.draft.is_question() => ' ',
             NoteTone::Violates => '!',
             NoteTone::Holds if is_history && !self.draft.is_expectation(step) => ' ',
             _ => result.sign(),

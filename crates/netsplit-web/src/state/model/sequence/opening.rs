@@ -7,9 +7,11 @@ use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::link::fragment::parse_fragment;
 use netsplit_scenarios::link::{Opened, Position};
 use netsplit_scenarios::open::check;
-use netsplit_scenarios::sequence::{self, Draft, clean, examples, link};
+use netsplit_scenarios::sequence::{self, Draft, Mistake, clean, examples, link};
+use netsplit_words::say;
 
 use super::{OpenSequence, Version};
+use crate::parts::SEQUENCES;
 use crate::state::model::{Effects, Model};
 use crate::state::msg::{Frame, Origin};
 use crate::state::wall_lines::with_wall_lines;
@@ -58,13 +60,10 @@ impl Model {
 
     fn open_text(&mut self, text: &str, line: impl Fn(&Draft) -> usize, origin: Origin) -> Effects {
         let text = clean(text).into_owned();
-        // Whoever sees the text also sees its `expect` lines.
         let wants_text = self.options.edit;
-        let is_reader = self.has_text_switch() && !wants_text;
-        let as_asked =
-            |draft: Draft| if is_reader && draft.show().is_question { draft.question() } else { Ok(draft) };
-        let draft = match Draft::new(&text).and_then(as_asked) {
-            Ok(draft) => draft,
+        let view = |draft: Draft| Ok((!draft.show().is_only_question, self.first_view(draft, origin)?));
+        let (offers_answers, draft) = match Draft::new(&text).and_then(view) {
+            Ok(view) => view,
             Err(error) => return self.ui.refuse(&error.to_string()),
         };
         let opened = self.take(at_opening(draft.played().record.clone()), Vec::new(), false, origin);
@@ -81,6 +80,7 @@ impl Model {
             undone,
             lists_lines,
             wants_text,
+            offers_answers,
             ..OpenSequence::new(draft, cursor)
         };
         self.ui.tool = Default::default();
@@ -90,9 +90,61 @@ impl Model {
         self.sequence = Some(Box::new(sequence));
         Effects { frames: shown.frames, ..opened }
     }
+
+    /// A text with `show question` opens as its question, unless its reader has asked for the answers before.
+    fn first_view(&mut self, draft: Draft, origin: Origin) -> Result<Draft, Mistake> {
+        let is_solved = |left: &OpenSequence| left.draft.text() == draft.text() && !left.draft.is_question();
+        let returns = origin == Origin::Inside && self.sequence.as_deref().is_some_and(is_solved);
+        // Whoever sees the text also sees its `expect` lines.
+        let edits = self.options.edit && !draft.show().is_only_question;
+        if !draft.show().is_question || returns || edits {
+            return Ok(draft);
+        }
+        match draft.question() {
+            // Its author could never correct a text that did not open.
+            Err(refusal) if !self.has_text_switch() => {
+                self.ui.warn(refused(&refusal));
+                Ok(draft)
+            }
+            question => question,
+        }
+    }
+
+    /// What students get in place of a text that has `show question`, or why it has no question.
+    pub fn students_copy(&self) -> Option<Result<StudentsCopy, String>> {
+        (SEQUENCES.get().ok()?.students_copy)(self.sequence()?)
+    }
+}
+
+/// A question without its answers, ready to be shared.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StudentsCopy {
+    /// The fragment that opens it.
+    pub fragment: String,
+    /// Its title, which is the author's only if that asks something.
+    pub title: String,
+}
+
+/// Why a text gives no question, as a sentence.
+pub(crate) fn refused(refusal: &Mistake) -> String {
+    say!("This text gives no question, because of {refusal}.", refusal)
 }
 
 impl OpenSequence {
+    pub(crate) fn students_copy(&self) -> Option<Result<StudentsCopy, String>> {
+        let copy = |question: Draft| StudentsCopy {
+            fragment: link::fragment(question.text(), None),
+            title: question.title().unwrap_or(say!("Question")).to_owned(),
+        };
+        let is_question = self.draft.show().is_question && self.lesson_run.is_none();
+        is_question.then(|| self.draft.question().map(copy).map_err(|refusal| refused(&refusal)))
+    }
+
+    /// Whether its text has answers that a reader may ask for. That of the students' copy has none.
+    pub fn offers_answers(&self) -> bool {
+        self.offers_answers
+    }
+
     pub(super) fn new(draft: Draft, cursor: usize) -> Self {
         Self {
             current: Version { text: draft.text().to_owned(), cursor },
@@ -105,6 +157,7 @@ impl OpenSequence {
             shown: None,
             reading_ms: None,
             wants_text: false,
+            offers_answers: true,
             lists_lines: false,
             lesson_run: None,
             anomalies: OnceCell::new(),

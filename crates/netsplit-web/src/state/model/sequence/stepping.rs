@@ -3,6 +3,7 @@
 use std::error::Error;
 use std::rc::Rc;
 
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::sequence::{LineResult, Picture};
 use netsplit_sim::describe::notation;
 use netsplit_sim::time::{SimDuration, SimTime};
@@ -41,8 +42,11 @@ impl OpenSequence {
             // Even if the run does not open, the text must stay on the page.
             self.shown = Some(ShownRun { record: Rc::clone(model.session().shared_record()), attempt: None });
             let attempt = self.draft.attempt(step).transpose()?;
-            let record = &attempt.as_ref().unwrap_or(self.draft.played()).record;
-            model.sides.active = Session::of_read(with_wall_lines(record.clone()))?;
+            let mut record = attempt.as_ref().unwrap_or(self.draft.played()).record.clone();
+            if self.draft.is_question() {
+                make_idle(&mut record);
+            }
+            model.sides.active = Session::of_read(with_wall_lines(record))?;
             model.runs += 1;
             notation::set(model.session().run().names());
             let attempt = attempt.and_then(|played| Some((step, played.lines.last()?.at_rest())));
@@ -128,4 +132,11 @@ impl OpenSequence {
         self.reading_ms = Some(read);
         Some(Effects::moving())
     }
+}
+
+/// Leaves a run in which nothing happens. The picture of a question replays its own, so whatever else the page shows or
+/// tells of the run on its stage can give nothing away.
+fn make_idle(record: &mut RunRecord) {
+    record.script.clear();
+    record.change_extension(|extension| extension.sequence.iter_mut().for_each(|it| it.waits.clear()));
 }
