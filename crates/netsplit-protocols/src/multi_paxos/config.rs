@@ -5,7 +5,7 @@ use netsplit_sim::id::Topology;
 use netsplit_sim::time::SimDuration;
 use netsplit_words::say;
 
-use crate::kit::params::{MS, check_election_timeouts, count, duration, flaws, params};
+use crate::kit::params::{MS, check_election_timeouts, count, duration, flaws, params, switch};
 use crate::quorum::{self, MOST_SERVERS};
 
 params! {
@@ -30,6 +30,9 @@ params! {
         "How long a client waits for a server's answer before it tries the next server.";
     client_timeout: SimDuration = duration(MS, 1_000 * MS),
         "How long a client waits in total before it times out, leaving the outcome of its request unknown.";
+    flexible: bool = switch(true),
+        "Whether half of an even number of servers can elect a leader, since they overlap every majority \
+         (Flexible Paxos). It applies while accept_quorum is 0.";
 }
 
 flaws! {
@@ -86,7 +89,11 @@ impl Config {
     /// Number of promises that a proposer needs: enough to intersect every phase 2 quorum.
     pub fn phase_1_quorum(&self) -> u32 {
         let meeting = u32::from(self.servers) + 1 - self.phase_2_quorum();
-        let enough = if self.flaws.quorums_need_not_meet { meeting - 1 } else { meeting };
+        let enough = match self.accept_quorum {
+            _ if self.flaws.quorums_need_not_meet => meeting - 1,
+            0 if !self.flexible => quorum::majority(self.servers.into()),
+            _ => meeting,
+        };
         enough.max(1)
     }
 }

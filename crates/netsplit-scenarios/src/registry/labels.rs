@@ -57,6 +57,7 @@ static LABELS: &[(&str, &str)] = &[
     ("trailing_entries", word!("Entries kept after a snapshot")),
     ("snapshot_size", word!("Extra bytes in a snapshot")),
     ("snapshot_chunk", word!("Bytes per snapshot chunk")),
+    ("flexible", word!("Flexible quorums")),
     ("follower_reads", word!("Reads at followers")),
     ("leader_disk", word!("Leader's disk")),
     ("preset", word!("Behaves as")),

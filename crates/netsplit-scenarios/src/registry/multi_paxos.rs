@@ -9,8 +9,10 @@ use super::claims::{Claims, linearizable};
 use super::promises::{Promise, liveness, safety};
 use super::tolerance::Tolerance;
 
-pub(super) const CLAIMS: Claims =
-    Claims::new(PROMISES, |record| Ok(Tolerance { is_untimed: true, ..linearizable(record, true) }));
+pub(super) const CLAIMS: Claims = Claims {
+    first_params: Some(6),
+    ..Claims::new(PROMISES, |record| Ok(Tolerance { is_untimed: true, ..linearizable(record, true) }))
+};
 
 #[rustfmt::skip]
 const PROMISES: &[Promise] = &[
