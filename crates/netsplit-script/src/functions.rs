@@ -296,16 +296,20 @@ fn saying(engine: &mut Engine, running: &Shared) {
     }
 }
 
-/// `not_checked("Every member has crashed.")`, which ends a property without a result.
+/// `not_checked("Every member has crashed.")` and `not_yet("No round has ended.")`, which end a property without a
+/// result.
 fn giving_up(engine: &mut Engine, running: &Shared) {
-    let shared = Rc::clone(running);
-    engine.register_fn("not_checked", move |reason: ImmutableString| -> RhaiResult {
-        let mut running = shared.borrow_mut();
-        if running.scene.is_some() {
-            running.failure = Some(Finding::NotChecked(note::text(&reason)));
-        }
-        Err(meter::fatal(say!("not_checked can only be used in a property")))
-    });
+    for (function, is_final) in [("not_checked", true), ("not_yet", false)] {
+        let finding = if is_final { Finding::NotChecked } else { Finding::NotYet };
+        let shared = Rc::clone(running);
+        engine.register_fn(function, move |reason: ImmutableString| -> RhaiResult {
+            let mut running = shared.borrow_mut();
+            if running.scene.is_some() {
+                running.failure = Some(finding(note::text(&reason)));
+            }
+            Err(meter::fatal(&say!("{function} can only be used in a property", function)))
+        });
+    }
 }
 
 /// Converts an argument of a sentence to what its placeholder expects.

@@ -110,4 +110,6 @@ pub enum Finding {
     FailsWithText(u64),
     /// It called `not_checked` with a reason, given here as an argument for `{text}`.
     NotChecked(u64),
+    /// The same for `not_yet`, which a later result makes up for.
+    NotYet(u64),
 }

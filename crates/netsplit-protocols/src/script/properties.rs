@@ -47,6 +47,8 @@ struct Check {
     has_held: bool,
     /// Why it gave up, as an argument for `{text}`. Only a liveness property can make up for that later.
     skipped: Option<u64>,
+    /// Why it has had nothing to check, in the same form. That counts only until it has held.
+    awaited: Option<u64>,
     /// Set after a violation or an error, since only the first is reported.
     is_over: bool,
 }
@@ -123,7 +125,10 @@ impl Properties<Scripted> for ScriptProperties {
             Check { is_over: true, .. } => {
                 CheckStatus::NotChecked(say!("An error stopped the check.").to_owned())
             }
-            Check { skipped: Some(reason), .. } => CheckStatus::NotChecked(translated(note::text_of(reason))),
+            Check { skipped: Some(reason), .. }
+            | Check { awaited: Some(reason), has_held: false, failing: None, .. } => {
+                CheckStatus::NotChecked(translated(note::text_of(reason)))
+            }
             Check { failing: Some((since, _)), has_held: true, .. } if self.is_lapse(since, world.now()) => {
                 CheckStatus::Checked
             }
@@ -189,6 +194,7 @@ impl ScriptProperties {
             }
             match script.check(index, &scene, memory) {
                 Ok(Finding::NotChecked(reason)) => (check.failing, check.skipped) = (None, Some(reason)),
+                Ok(Finding::NotYet(reason)) => (check.failing, check.awaited) = (None, Some(reason)),
                 Ok(Finding::Holds) => (check.failing, check.has_held) = (None, true),
                 Ok(finding) => {
                     check.failing = Some((check.failing.map_or(world.now(), |(since, _)| since), finding));

@@ -53,7 +53,9 @@ impl Outcome {
     /// A computed text is stored for a limited time, so the call that makes it must be repeated.
     fn can_be_kept(&self) -> bool {
         match self {
-            Self::Found(finding) => !matches!(finding, Finding::FailsWithText(_) | Finding::NotChecked(_)),
+            Self::Found(finding) => {
+                !matches!(finding, Finding::FailsWithText(_) | Finding::NotChecked(_) | Finding::NotYet(_))
+            }
             Self::Remembered(memory) => memory.size() <= LARGEST,
             Self::Handled(handled) => handled.can_be_kept(),
         }

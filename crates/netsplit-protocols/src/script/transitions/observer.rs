@@ -129,7 +129,7 @@ impl Observer {
         self.script.remember(&scene, &mut state.memory).ok()?;
         for property in &self.properties {
             match self.script.check(*property, &scene, &mut state.memory).ok()? {
-                Finding::Holds => {}
+                Finding::Holds | Finding::NotYet(_) => {}
                 Finding::NotChecked(_) => state.is_undecided = true,
                 _ => return None,
             }

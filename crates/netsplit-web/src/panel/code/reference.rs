@@ -237,6 +237,11 @@ const PROPERTIES: &[Use] = &[
         meaning: word!("Ends a property without a result, and says why. It then gets no tick."),
     },
     Use {
+        names: &["not_yet"],
+        example: "not_yet(\"No round has ended.\")",
+        meaning: word!("Says why a property has nothing to check yet. It gets its tick once it has held."),
+    },
+    Use {
         names: &["disks", "crashed"],
         example: "disks, crashed",
         meaning: word!("In a property: the disks of all servers, and of the crashed ones."),
