@@ -127,11 +127,13 @@ impl FromIterator<Data> for Data {
 }
 
 fn size(value: &Dynamic) -> usize {
-    if let Ok(text) = value.as_immutable_string_ref() {
+    if value.is_int() {
+        8
+    } else if let Some(text) = value.read_lock::<ImmutableString>() {
         text.len()
-    } else if let Ok(items) = value.as_array_ref() {
+    } else if let Some(items) = value.read_lock::<Array>() {
         8 + items.iter().map(size).sum::<usize>()
-    } else if let Ok(map) = value.as_map_ref() {
+    } else if let Some(map) = value.read_lock::<Map>() {
         8 + map.iter().map(|(name, item)| name.len() + size(item)).sum::<usize>()
     } else {
         8
@@ -242,11 +244,11 @@ impl Footprint for Data {
 }
 
 fn heap(value: &Dynamic) -> usize {
-    if let Ok(text) = value.as_immutable_string_ref() {
+    if let Some(text) = value.read_lock::<ImmutableString>() {
         text.len()
-    } else if let Ok(items) = value.as_array_ref() {
+    } else if let Some(items) = value.read_lock::<Array>() {
         items.iter().map(|item| size_of::<Dynamic>() + heap(item)).sum()
-    } else if let Ok(map) = value.as_map_ref() {
+    } else if let Some(map) = value.read_lock::<Map>() {
         map.iter().map(|(name, item)| 2 * size_of::<Dynamic>() + name.len() + heap(item)).sum()
     } else {
         0
