@@ -66,10 +66,6 @@ fn the_table_has_the_figures_of_the_code() {
         ("Characters in a sequence", netsplit_sim::extension::sequence::MOST_CHARACTERS as u64),
         ("Lines that are played", netsplit_sim::extension::sequence::MOST_LINES as u64),
         (
-            "Different script actions that one sequence uses",
-            netsplit_sim::extension::sequence::MOST_CALLS as u64,
-        ),
-        (
             "Messages in a chain, each caused by the one before, in one line",
             netsplit_scenarios::sequence::code::MOST_HOPS as u64,
         ),

@@ -1,5 +1,6 @@
 //! What each kind of line does. A released sequence keeps these results.
 
+use netsplit_scenarios::sequence::Draft;
 use netsplit_scenarios::sequence::Verdict::{self, Holds, Impossible, NotMet, NotPlayed, NotReached};
 use netsplit_sim::intervention::Intervention;
 
@@ -197,7 +198,6 @@ fn a_follower_knows_of_a_commit_only_after_the_next_message() {
 #[test]
 fn a_server_stands_until_no_further_candidacy_could_help() {
     let three_ballots = "S3 is elected by S2, S5, S4; S5 is elected by S4, S3; S1 is elected";
-    check("multi-paxos 4", &[("S1 is elected by S2", Holds, "2 promises are enough")]);
     check("multi-paxos 5", &[(three_ballots, Holds, "S1 leads ballot 3/S1")]);
     check(
         "raft 5; S1 is elected; S2, S3, S4, S5 crash",
@@ -214,6 +214,62 @@ fn a_server_stands_until_no_further_candidacy_could_help() {
             ("S1 is elected by S2; S3 stands", Holds, "S3 wins if it stands again."),
         ],
     );
+}
+
+#[test]
+fn multi_paxos_elects_with_a_majority_unless_its_quorums_are_flexible() {
+    check(
+        "multi-paxos 4",
+        &[
+            ("cut S1, S2 | S3, S4; S1 is elected", Impossible, "has no quorum, only S1 and S2"),
+            ("S1 is elected by S2, S3", Holds, ""),
+            ("set flexible=true; S1 is elected by S2", Holds, "2 promises are enough"),
+            ("set accept_quorum=4; S1 is elected by S2", Holds, "Flexible Paxos"),
+        ],
+    );
+}
+
+#[test]
+fn an_election_lets_time_pass_if_only_that_is_missing() {
+    check(
+        "raft 3; flaw majority-of-live; S1 is elected",
+        &[
+            ("S1, S2 crash; S3 is elected", Holds, "until S3 no longer counts the servers that are silent"),
+            ("S1, S2 crash; who can be elected?", Holds, "S3 can."),
+            ("cut S1 | S2 | S3; who can be elected?", Holds, "S1, S2 and S3 can."),
+        ],
+    );
+    let at_once = play("raft 3; flaw majority-of-live; S1 is elected");
+    assert_eq!(at_once.lines[0].sentences, ["S1 leads term 1, elected by S1, S2 and S3."]);
+}
+
+#[test]
+fn a_coordinator_that_refuses_a_request_has_answered_it() {
+    check(
+        "quorums 2; set preset=cassandra-5, write_level=ALL, read_level=ALL",
+        &[
+            ("Alice writes A at S1", Holds, "Alice's write of A is refused."),
+            ("Alice writes A at S1", Holds, "n (3) exceeds the number of servers (2)"),
+            ("Alice reads at S1", Holds, "Alice's read is refused."),
+        ],
+    );
+    check("quorums 4; set preset=cassandra-5, members=3", &[("S4 writes A", Holds, "of A is refused.")]);
+}
+
+#[test]
+fn a_value_can_contain_the_sign_of_a_comment() {
+    check(
+        "raft 3; S1 is elected",
+        &[
+            ("S1 writes C#, reaching nobody # alone; expect C# is committed", NotMet, "not committed"),
+            ("Alice writes a#1 at S1; S1 writes F#; expect S2 has a#1 F#", Holds, ""),
+            ("S1 writes A, reaching S2# a comment; S1 crashes#another", Holds, "begins a comment"),
+        ],
+    );
+    check("broadcast 2", &[("S1 broadcasts C#, reaching nobody; S2 receives C#", Holds, "S2 delivers C#.")]);
+    assert_eq!(play("ap 2; S1 writes C#").lines[0].sign(), '✓');
+    let question = Draft::new("ap 2\nS1 writes C#, reaching nobody # why").unwrap().question().unwrap();
+    assert!(question.text().contains("S1 writes C#, reaching nobody\n"), "{}", question.text());
 }
 
 #[test]
@@ -247,7 +303,7 @@ fn the_gist_of_a_line_is_its_gravest_news() {
     for (text, sign, gist) in [
         ("raft 3; S1 is elected by S2; S2 loses its disk; S3 is elected by S2", '✓', "election-safety"),
         ("cp 3; cut S1 | S2, S3; S1 writes A", '…', "has no answer"),
-        ("raft 3; S1 is elected; S1 writes C#, reaching nobody", '!', "begins a comment"),
+        ("raft 3; S1 is elected; S1 crashes#2", '!', "begins a comment"),
         (
             "quorums 3; set preset=cassandra; S1 writes A, reaching nobody; wait 2s",
             '✓',

@@ -1,12 +1,15 @@
 //! Sequences, played and then replayed from their scenarios. Independent models judge random ones in
 //! `netsplit-cli/tests/program/sequence_models/`.
 
+mod bad_input;
+mod clocks;
 mod corrections;
 mod diagrams;
 mod drafts;
 mod language;
 mod lines;
 mod log_model;
+mod meanings;
 mod paper;
 mod promises;
 mod questions;

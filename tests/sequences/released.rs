@@ -1,5 +1,6 @@
 //! Compatibility with shared sequences: each file in `released/` is named after the commit that gave its results.
 
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::link::fragment::parse_fragment;
 use netsplit_scenarios::sequence::{self, Verdict, link};
 use serde_json::Value;
@@ -29,5 +30,18 @@ fn every_released_sequence_has_the_same_result_in_each_line() {
             (false, false) => 3,
         };
         assert_eq!(row["exit"], exit_code, "{text}");
+    }
+}
+
+/// Each file was exported by 4766a1a5, from a text whose last line has another result by the textbook's rules.
+#[test]
+fn a_saved_scenario_keeps_its_rules_and_the_results_of_its_lines() {
+    for file in [include_str!("saved/two-phase-commit.json"), include_str!("saved/multi-paxos.json")] {
+        let record = RunRecord::from_json(file).unwrap();
+        let saved = sequence::results_of(&record).unwrap();
+        assert!(saved.iter().all(|line| line.verdict == Verdict::Holds), "{saved:#?}");
+
+        let mut today = sequence::play(&record.scenario.extension().sequence.unwrap().text).unwrap();
+        assert_ne!(today.lines.pop().unwrap().verdict, Verdict::Holds);
     }
 }

@@ -214,7 +214,7 @@ fn a_mistake_names_its_line_and_keeps_the_servers() {
         ("script my.rhai 3".to_owned(), 1, "only the command line can read “my.rhai”"),
         ("ring-election@9 3".to_owned(), 1, "there is no classic"),
         ("broadcast 3\nset order=casual".to_owned(), 2, "Did you mean `set order=causal`?"),
-        ("paxos 3\nset acceptors=4\nS1 prepares".to_owned(), 2, "there are not so many servers"),
+        ("paxos 3\nset acceptors=4\nS1 prepares".to_owned(), 2, "from 1 to the number of servers"),
     ] {
         let draft = Draft::new(&text).unwrap();
         let mistake = draft.mistake().expect(&text);

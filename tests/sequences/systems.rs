@@ -5,9 +5,10 @@ use netsplit_scenarios::sequence::Verdict::{self, Holds, Impossible, NotMet};
 use netsplit_scenarios::sequence::{self, Draft, Played, offers};
 use netsplit_script::classics;
 use netsplit_seeds::few;
+use netsplit_sim::property::CheckStatus;
 use rayon::prelude::{IntoParallelIterator, ParallelIterator};
 
-use super::{finished, play};
+use super::{finished, holds, play};
 use crate::runs::availability::generated::Dice;
 
 pub(super) const SYSTEMS: [&str; 10] = [
@@ -150,7 +151,8 @@ fn each_system_gives_the_reason_for_its_rules() {
             NotMet,
             "still waits",
         ),
-        ("two-phase-commit C P Q; Q will vote no; C prepares; C commits", Impossible, "C has no yes from Q"),
+        ("two-phase-commit C P Q; Q will vote no; C prepares; C commits", Impossible, "C has aborted"),
+        ("two-phase-commit C P Q; C prepares, answered by P; C commits", Impossible, "C has no yes from Q"),
         (
             "two-phase-commit C P Q; set block=false; C prepares; C commits, reaching P; Q aborts",
             Holds,
@@ -160,7 +162,7 @@ fn each_system_gives_the_reason_for_its_rules() {
         (
             "leader-follower L F; L writes 5, reaching nobody; L writes 6; expect F has nothing; F receives 5",
             Holds,
-            "F now has x=6",
+            "F now has x=5 and x=6",
         ),
         (
             "leader-follower L F; F is promoted; expect L leads; expect F leads; L writes 5",
@@ -204,6 +206,66 @@ fn each_system_gives_the_reason_for_its_rules() {
 }
 
 #[test]
+fn the_ordered_broadcasts_are_reliable() {
+    for order in ["reliable", "fifo", "causal", "total"] {
+        for lines in [
+            "A broadcasts m1, reaching B; A crashes; m1 from B reaches C; expect C has m1",
+            "cut A | C; A broadcasts m1; expect C has m1",
+        ] {
+            holds(&play(&format!("broadcast A B C; set order={order}; {lines}")));
+        }
+    }
+    let early = "A broadcasts m1, reaching B; A crashes; B broadcasts m2; expect C has nothing";
+    holds(&play(&format!(
+        "broadcast A B C; set order=causal; {early}; m1 from B reaches C; expect C has m1 m2"
+    )));
+    holds(&play("broadcast A B C; cut A | C; A broadcasts m1; expect C has nothing"));
+}
+
+#[test]
+fn a_coordinator_aborts_after_a_no_and_if_it_restarts_undecided() {
+    for lines in [
+        "P2 will vote no; C prepares; expect C is aborted; P1 asks C; expect P1 is aborted",
+        "P2 aborts; C prepares, unanswered; expect C is working; C receives vote from P2; expect C is aborted",
+        "P2 will vote no; C prepares; C aborts, reaching nobody; expect P1 is prepared",
+        "C prepares, unanswered; C crashes; C restarts; P1 asks C; expect P1 is aborted",
+        "C prepares; C restarts; C prepares; impossible: C commits",
+        // Nothing has begun, or the decision is on the disk.
+        "C restarts; C prepares; C commits, reaching nobody; C restarts; P1 asks C; expect P1 is committed",
+        // Without its disk, it cannot know that it has not committed.
+        "C prepares; C commits, reaching P2; C loses its disk; C restarts; P1 asks C; expect P1 is prepared",
+    ] {
+        assert_eq!(holds(&play(&format!("two-phase-commit C P1 P2; {lines}"))).violations(), []);
+    }
+}
+
+#[test]
+fn a_snapshot_is_checked_only_once_it_is_complete() {
+    let status = |lines: &str| holds(&play(&format!("snapshot A B; {lines}"))).check_status(1);
+    let incomplete =
+        CheckStatus::NotChecked("The snapshot is incomplete, so nothing was checked.".to_owned());
+    assert_eq!(status("A pays 1 to B"), incomplete);
+    assert_eq!(status("A starts a snapshot, reaching nobody"), incomplete);
+    assert_eq!(status("A starts a snapshot, unanswered"), incomplete);
+    assert_eq!(status("A starts a snapshot, reaching nobody; B receives marker"), CheckStatus::Checked);
+    assert_eq!(status("A starts a snapshot; B crashes"), CheckStatus::Checked);
+
+    let expected = play("snapshot A B; A starts a snapshot, unanswered; expect adds-up is not violated");
+    assert_eq!(expected.lines[1].sign(), '!');
+    let lost =
+        "cut A > B; A pays 5 to B; heal; A starts a snapshot, unanswered; B crashes; A receives marker";
+    holds(&play(&format!("snapshot A B; {lost}; expect adds-up is violated")));
+}
+
+#[test]
+fn a_proposer_skips_the_ballots_that_others_have_used() {
+    let taken = "paxos 3; S2 prepares 1, reaching S3; S3 prepares 4, reaching nobody";
+    let (verdict, said) = last(&format!("{taken}; S1 prepares"));
+    assert!(verdict == Holds && said.starts_with("S1 skips ballot 1. S1 skips ballot 4."), "{said}");
+    holds(&play(&format!("{taken}; impossible: S1 prepares 4; S1 prepares; expect S2's promised is 7")));
+}
+
+#[test]
 fn a_changed_rule_ends_the_same_lines_differently() {
     for (lines, [old, new], property) in [
         (
@@ -223,7 +285,7 @@ fn a_changed_rule_ends_the_same_lines_differently() {
         ),
         (
             "leader-follower L F; L writes 5, reaching nobody; L writes 6",
-            ["write.after == last", "true"],
+            ["write.after == this.last_id()", "true"],
             "in-order",
         ),
     ] {

@@ -103,10 +103,11 @@ fn sentences_of_systems() -> Vec<String> {
         let lines = run.facts().sequences().script.expect("it is a script").lines;
         run.about().texts().into_iter().chain(lines.iter().map(|line| line.help.as_str()))
     });
-    texts
-        .filter(|text| text.starts_with(|first: char| first.is_uppercase() || first == '{'))
-        .map(str::to_owned)
-        .collect()
+    let sentences = texts.filter(|text| text.starts_with(|first: char| first.is_uppercase() || first == '{'));
+    let sources = Vec::from_iter(drafts.iter().filter_map(Draft::with_code).map(|(text, _)| text));
+    let calls =
+        sources.iter().flat_map(|text| text.split("throw ").skip(1).chain(text.split("not_yet(").skip(1)));
+    sentences.chain(calls.filter_map(|call| call.split('"').nth(1))).map(str::to_owned).collect()
 }
 
 /// Reads a language's translation files in the same way as the build.

@@ -10,7 +10,7 @@ use crate::Names;
 
 /// The name of the constant.
 pub(crate) const SHOW: &str = "SHOW";
-const ENTRIES: [&str; 19] = [
+const ENTRIES: [&str; 20] = [
     "names",
     "layout",
     "children",
@@ -30,6 +30,7 @@ const ENTRIES: [&str; 19] = [
     "values",
     "quiet",
     "store",
+    "writes",
 ];
 /// The entries that each ask for a figure.
 const FIGURES: [&str; 4] = ["plot", "total", "clock", "blocks"];
@@ -63,6 +64,8 @@ pub struct Show {
     pub quiet: Vec<String>,
     /// The field that maps keys to the clients' values.
     pub store: Option<String>,
+    /// The two lists with the keys and the values of the writes in a server's log.
+    pub writes: Vec<String>,
 }
 
 /// The fields that are written at each server.
@@ -108,6 +111,7 @@ impl Show {
             values: reader.texts("values"),
             quiet: reader.among("quiet", &names.messages),
             store: reader.field("store"),
+            writes: reader.fields("writes"),
         };
         (show, reader.warnings)
     }

@@ -250,7 +250,7 @@ pub struct TimerName(#[serde(deserialize_with = "whole::<0, { u8::MAX as u64 }, 
 /// An order to a server, numbered by its protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
-pub struct OrderName(#[serde(deserialize_with = "whole::<0, { u8::MAX as u64 }, _, _>")] pub u8);
+pub struct OrderName(#[serde(deserialize_with = "whole::<0, { u16::MAX as u64 }, _, _>")] pub u16);
 
 /// A way to tamper with a message, numbered by its protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

@@ -291,7 +291,11 @@ impl Encode for Intervention {
             Self::Retime(id, to) => (*id, *to).encode(out),
             Self::Tamper(id, how) => (*id, how.0).encode(out),
             Self::FireTimer(id, timer) => (*id, *timer).encode(out),
-            Self::Order(id, order) => (*id, order.0).encode(out),
+            // The digests of stored runs have one byte for an order.
+            Self::Order(id, order) => match u8::try_from(order.0) {
+                Ok(small) => (*id, small).encode(out),
+                Err(_) => (*id, order.0).encode(out),
+            },
             Self::Request { client, operation, via } => {
                 client.encode(out);
                 operation.encode(out);

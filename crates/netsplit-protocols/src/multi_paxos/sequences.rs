@@ -1,6 +1,6 @@
 //! What the lines of a sequence need to know of Multi-Paxos.
 
-use netsplit_sim::describe::sequence_facts::{ConsensusFacts, SequenceFacts};
+use netsplit_sim::describe::sequence_facts::{Clocks, ConsensusFacts, SequenceFacts};
 
 use super::about::timer;
 use super::config::Config;
@@ -29,12 +29,14 @@ pub(super) fn facts(config: &Config) -> SequenceFacts {
         noteworthy: &[rules::FILL_HOLE, rules::DISCARD_REPORTED],
         repairs_late: false,
         own_limits: &[],
+        clocks: Clocks::Unread,
         script: None,
         consensus: Some(ConsensusFacts {
             epoch: "ballot",
             election: timer::ELECTION,
             heartbeat: timer::HEARTBEAT,
             promise: None,
+            contact: None,
             vote_request: kind::PREPARE,
             votes: &[rules::PROMISE],
             commits: &[rules::LEARN],

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_sim::clock::LocalTime;
 use netsplit_sim::describe::display::MessageLabel;
 use netsplit_sim::describe::state_facts::{ServerFacts, SideFacts};
 use netsplit_sim::describe::{
@@ -68,7 +69,7 @@ impl Describe for DeployedQuorums {
                 .filter(|it| it.store.keys() == 0 && it.hints.is_empty())
                 .map(|_| say!("empty").to_owned()),
             has_evident_role: view.role == super::about::role::REPLICA,
-            versions: in_sequence
+            timestamps: in_sequence
                 .filter(|_| config.reconciliation == Reconciliation::LastWriterWins)
                 .map(views::server::timestamps)
                 .unwrap_or_default(),
@@ -95,6 +96,10 @@ impl Describe for DeployedQuorums {
 
     fn message_content(_config: &Parameters, message: &Rpc) -> Option<String> {
         views::message::content(message)
+    }
+
+    fn message_timestamp(config: &Parameters, message: &Rpc) -> Option<LocalTime> {
+        views::message::timestamp(message).filter(|_| config.reconciliation == Reconciliation::LastWriterWins)
     }
 
     fn about_of(config: &Parameters) -> &'static About {

@@ -1,9 +1,10 @@
 //! What the lines of a sequence need to know of the quorum store.
 
-use netsplit_sim::describe::sequence_facts::SequenceFacts;
+use netsplit_sim::describe::sequence_facts::{Clocks, SequenceFacts};
 
 use super::about::timer;
 use super::message::kind;
+use super::object::Reconciliation;
 use super::options::Parameters;
 use super::rules;
 
@@ -35,6 +36,11 @@ pub(super) fn facts(config: &Parameters) -> SequenceFacts {
         noteworthy: &[rules::READ_REPAIR, rules::BLOCKING_REPAIR, rules::STORE_HINT],
         repairs_late: config.read_repair && !config.options.is_cassandra(),
         own_limits: &[rules::REFUSE_ORDER_CHANGING],
+        clocks: match config.reconciliation {
+            Reconciliation::Siblings => Clocks::Unread,
+            Reconciliation::LastWriterWins if config.options.client_timestamps => Clocks::OfClients,
+            Reconciliation::LastWriterWins => Clocks::OfServers,
+        },
         script: None,
         consensus: None,
     }

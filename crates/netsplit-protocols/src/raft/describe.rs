@@ -37,7 +37,7 @@ impl Describe for DeployedRaft {
     }
 
     fn facts(config: &Parameters, _about: &About) -> Facts {
-        about::facts().with_sequences(super::sequences::facts(&config.options))
+        about::facts().with_sequences(super::sequences::facts(&config.options, config.read_mode))
     }
 
     fn papers() -> &'static [Paper] {

@@ -24,7 +24,7 @@ use super::types::{LogIndex, Round};
 /// Positions in [`ORDERS`].
 pub(super) mod order {
     use netsplit_sim::id::OrderName;
-    crate::kit::tables::positions!(OrderName(u8);
+    crate::kit::tables::positions!(OrderName(u16);
         ADD_LEARNER ADD_VOTER PROMOTE DEMOTE REMOVE LEAVE_JOINT MAKE_LEADER HAND_OVER SNAPSHOT);
 }
 

@@ -1,13 +1,14 @@
 //! What the lines of a sequence need to know of Raft.
 
-use netsplit_sim::describe::sequence_facts::{ConsensusFacts, SequenceFacts};
+use netsplit_sim::describe::sequence_facts::{Clocks, ConsensusFacts, SequenceFacts};
 
 use super::about::timer;
+use super::config::ReadMode;
 use super::message::kind;
 use super::options::{FollowerReads, Options};
 use super::rules;
 
-pub(super) fn facts(options: &Options) -> SequenceFacts {
+pub(super) fn facts(options: &Options, read_mode: ReadMode) -> SequenceFacts {
     SequenceFacts {
         timers: &[
             ("election", timer::ELECTION),
@@ -63,12 +64,14 @@ pub(super) fn facts(options: &Options) -> SequenceFacts {
         ],
         repairs_late: false,
         own_limits: &[rules::REFUSE_ORDER_BUSY],
+        clocks: Clocks::of_servers_if(read_mode == ReadMode::Lease),
         script: None,
         consensus: Some(ConsensusFacts {
             epoch: "term",
             election: timer::ELECTION,
             heartbeat: timer::HEARTBEAT,
             promise: Some(timer::LEADER_IS_NEAR),
+            contact: Some(timer::CONTACT),
             vote_request: kind::REQUEST_VOTE,
             votes: &[rules::GRANT_VOTE, rules::PRE_VOTE_GRANT],
             commits: &[rules::COMMIT, rules::COMMIT_OLD_TERM, rules::LEARN_COMMIT],

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_sim::clock::LocalTime;
 use netsplit_sim::describe::display::MessageLabel;
 use netsplit_sim::describe::state_facts::{ServerFacts, SideFacts};
 use netsplit_sim::describe::{
@@ -31,13 +32,13 @@ impl Describe for Register {
     }
 
     /// A coordinator gathers a majority, as a candidate does.
-    fn facts(_config: &Config, _about: &About) -> Facts {
+    fn facts(config: &Config, _about: &About) -> Facts {
         Facts::default()
             .with_replicas()
             .with_leaders([role::PRIMARY])
             .with_candidates([role::COORDINATOR])
             .with_requests([kind::FORWARD, kind::CLIENT_REQUEST])
-            .with_sequences(super::sequences::facts())
+            .with_sequences(super::sequences::facts(config))
     }
 
     fn supports(config: &Config, function: Function) -> bool {
@@ -78,6 +79,7 @@ impl Describe for Register {
             brief_badge: views::server::brief_badge(config, disk),
             only_value: up.and_then(|_| views::server::only_value(disk)),
             versions: views::server::versions(disk),
+            timestamps: views::server::timestamps(disk),
             ..ServerFacts::default()
         }
     }
@@ -108,6 +110,10 @@ impl Describe for Register {
 
     fn message_content(_config: &Config, message: &Message) -> Option<String> {
         views::message::content(message)
+    }
+
+    fn message_timestamp(_config: &Config, message: &Message) -> Option<LocalTime> {
+        if let Message::Replicate(_, state) = message { views::server::timestamp(state) } else { None }
     }
 
     fn replicas(world: &World<Self>) -> Replicas {

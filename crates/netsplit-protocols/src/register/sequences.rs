@@ -1,12 +1,14 @@
 //! What the lines of a sequence need to know of the registers.
 
-use netsplit_sim::describe::sequence_facts::SequenceFacts;
+use netsplit_sim::describe::sequence_facts::{Clocks, SequenceFacts};
 
 use super::about::timer;
+use super::config::Config;
 use super::message::kind;
 use super::rules;
+use super::state::Kind;
 
-pub(super) fn facts() -> SequenceFacts {
+pub(super) fn facts(config: &Config) -> SequenceFacts {
     SequenceFacts {
         timers: &[
             ("retry", timer::RETRY),
@@ -32,6 +34,7 @@ pub(super) fn facts() -> SequenceFacts {
             kind::BEHIND,
         ],
         objections: &[rules::REFUSE_TOO_FEW, rules::REFUSE_UNSUPPORTED],
+        clocks: Clocks::of_servers_if(config.kind == Kind::Stamped),
         ..SequenceFacts::default()
     }
 }

@@ -106,6 +106,7 @@ pub(super) struct Declared {
     pub(super) lines: Vec<OwnLine>,
     pub(super) server_fields: Vec<String>,
     pub(super) has_ordered_channels: bool,
+    pub(super) reads_clock: bool,
 }
 
 impl Declared {
@@ -116,6 +117,7 @@ impl Declared {
             server_fields: script.server_fields().to_vec(),
             lines: script.own_lines().to_vec(),
             has_ordered_channels: script.constant("ORDERED_CHANNELS").is_some_and(|value| value == ["true"]),
+            reads_clock: script.reads_clock(),
         }
     }
 }

@@ -5,9 +5,10 @@ use netsplit_script::own_lines::Overview;
 use netsplit_script::{Data, Effect, Turn, work};
 use netsplit_sim::describe::notation::Names;
 use netsplit_sim::describe::sequence_facts::{
-    FieldValue, OwnLine, ParameterKind, ScriptFacts, ScriptState, SequenceFacts, Trial,
+    Clocks, FieldValue, OwnLine, ParameterKind, ScriptFacts, ScriptState, SequenceFacts, Trial,
 };
 use netsplit_sim::extension::sequence::Sequence;
+use netsplit_sim::history::Operation;
 use netsplit_sim::id::MessageId;
 use netsplit_sim::random::{Draw, Purpose, Stream};
 
@@ -92,6 +93,7 @@ pub(super) fn facts(declared: &Declared, about: &About, fields: &'static [&'stat
         messages: list(messages.map(|(kind, message)| (message.name, kind))),
         routine: list(quiet.map(|(kind, _)| kind)),
         noteworthy: list(sentences.chain([rules::PRINT, rules::FAILED])),
+        clocks: Clocks::of_servers_if(declared.reads_clock),
         script: Some(ScriptFacts {
             lines: list(declared.lines.iter().cloned()),
             fields: list(
@@ -154,6 +156,19 @@ impl ScriptState for State<'_> {
             return FieldValue::Nested;
         }
         FieldValue::Items(items.iter().map(Data::to_string).collect())
+    }
+
+    fn writes(&self, server: NodeId) -> Option<Vec<Operation>> {
+        let [keys, values] = &self.world.config().script.show()?.writes[..] else { return None };
+        let state = self.of_server(server);
+        let [keys, values] =
+            [keys, values].map(|field| state.get(field).and_then(|list| list.items()).unwrap_or_default());
+        let write = |(key, value): (&Data, &Data)| {
+            let key = key.text()?;
+            let key = self.sequence.names.keys.iter().position(|name| *name == key)?;
+            Some(Operation::write(key as u32, value.value().as_int().ok()?))
+        };
+        Some(keys.iter().zip(&values).filter_map(write).collect())
     }
 
     fn is_answer(&self, id: MessageId) -> bool {
@@ -263,16 +278,13 @@ pub(super) fn replicas(world: &World<Scripted>) -> Replicas {
     let Some((field, sequence)) = store(world.config()).zip(world.config().sequence.as_ref()) else {
         return Replicas::new();
     };
+    let running = world.topology().servers().filter_map(|id| Some((id, world.server(id)?.state.get(field))));
+    let stores = Vec::from_iter(running);
     let mut replicas = Replicas::new();
     for (key, name) in (0..).zip(&sequence.names.keys) {
-        let value = |state: &Data| state.get(field)?.get(name)?.value().as_int().ok();
+        let value = |store: &Option<Data>| store.as_ref()?.get(name)?.value().as_int().ok();
         let mut held = BTreeMap::new();
-        held.extend(
-            world
-                .topology()
-                .servers()
-                .filter_map(|id| Some((id, Vec::from_iter(value(&world.server(id)?.state))))),
-        );
+        held.extend(stores.iter().map(|(id, store)| (*id, Vec::from_iter(value(store)))));
         replicas.extend(held.values().any(|values| !values.is_empty()).then_some((key, held)));
     }
     replicas

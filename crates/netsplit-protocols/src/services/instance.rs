@@ -121,6 +121,8 @@ impl Server<Services> for Instance {
     }
 
     fn on_order(&mut self, OrderName(change): OrderName, ctx: &mut Context<'_>) {
+        // A map has no more changes than one byte can number.
+        let Ok(change) = u8::try_from(change) else { return };
         let map = &ctx.config.map;
         let Some(part) = map.changes.get(usize::from(change)).and_then(|new| map.position(&new.name)) else {
             return;

@@ -3,7 +3,7 @@
 
 const ORDERS = ["best-effort", "reliable", "fifo", "causal", "total"];
 const ORDER = "best-effort";
-const ON_DISK = ["delivered", "ids", "counts", "pending", "holds_back"];
+const ON_DISK = ["delivered", "ids", "counts", "holds_back", "senders", "pending"];
 const SHOW = #{
     label: "delivered",
     beside: ["delivers", "holds_back"],
@@ -11,14 +11,17 @@ const SHOW = #{
 };
 
 fn first_boot() {
-    // The words that it has delivered, and [sender, number] of each.
+    // The words that it has delivered.
     this.delivered = [];
-    this.ids = [];
+    // By sender, the numbers of the messages that it has received.
+    this.ids = servers.map(|id| []);
     // How many messages of each sender it has delivered.
     this.counts = servers.map(|id| 0);
-    // The messages that have to wait, and their words.
-    this.pending = [];
+    // The messages that have to wait: their words, their senders
+    // and their vectors as text. Flat lists are the fastest to copy.
     this.holds_back = [];
+    this.senders = [];
+    this.pending = [];
 }
 
 // For a total order, the first server sends all messages as its own.
@@ -38,28 +41,31 @@ fn act_broadcasts(word) {
 fn on_forward(from, m) { this.send_to_all(m.text); }
 
 fn send_to_all(text) {
-    let m = #{ text: text, sender: me, before: this.counts };
-    send(others, "message", m);
-    this.delivers = [];
-    this.deliver(m);
+    this.accept(#{ text: text, sender: me, before: this.counts }, true);
 }
 
-fn id_of(m) { [m.sender, m.before[m.sender - 1] + 1] }
-
 fn on_message(from, m) {
-    if id_of(m) in this.ids || m in this.pending { return; }
-    if ORDER == "reliable" { send(others, "message", m); }
-    this.pending.push(m);
+    if number_of(m) in this.ids[m.sender - 1] { return; }
+    // The ordered broadcasts are reliable too, so they relay.
+    this.accept(m, ORDER != "best-effort");
+}
+
+fn number_of(m) { m.before[m.sender - 1] + 1 }
+
+// Takes the first copy of a message.
+fn accept(m, passes_on) {
+    if passes_on { send(others, "message", m); }
+    this.ids[m.sender - 1].push(number_of(m));
     this.delivers = [];
-    loop {
-        let counts = this.counts;
-        let next = this.pending.index_of(|it| is_ready(it, counts));
-        if next < 0 { break; }
-        let ready = this.pending.remove(next);
-        this.deliver(ready);
+    if is_ready(m, this.counts) {
+        this.deliver(m);
+        if m.sender != me { this.deliver_pending(); }
+    } else {
+        this.holds_back.push(m.text);
+        this.senders.push(m.sender);
+        this.pending.push(m.before.reduce(|text, n| `${text} ${n}`, ""));
+        say("{node} holds {text} back.", me, m.text);
     }
-    this.holds_back = this.pending.map(|it| it.text);
-    if m in this.pending { say("{node} holds {text} back.", me, m.text); }
 }
 
 // Whether all that must come before a message has been delivered.
@@ -69,25 +75,51 @@ fn is_ready(m, counts) {
         "causal" => servers,
         _ => [],
     };
-    must_precede.all(|id| counts[id - 1] >= m.before[id - 1])
+    for id in must_precede {
+        if counts[id - 1] < m.before[id - 1] { return false; }
+    }
+    true
 }
 
+// Each delivery can make an older pending message ready.
+fn deliver_pending() {
+    let place = 0;
+    while place < this.holds_back.len() {
+        let m = #{
+            text: this.holds_back[place],
+            sender: this.senders[place],
+            before: this.pending[place].split().map(|n| parse_int(n)),
+        };
+        if is_ready(m, this.counts) {
+            this.holds_back.remove(place);
+            this.senders.remove(place);
+            this.pending.remove(place);
+            this.deliver(m);
+            place = 0;
+        } else {
+            place += 1;
+        }
+    }
+    let unsaid = this.delivers.len() - most_said();
+    if unsaid > 0 { say("{node} delivers {n} more.", me, unsaid); }
+}
+
+fn most_said() { 19 }
+
 fn deliver(m) {
+    // For the property, a message that overtakes a cause, and one
+    // that overtakes an earlier message of its sender.
+    for id in servers {
+        if this.counts[id - 1] >= m.before[id - 1] { continue; }
+        this.before_its_cause = m.text;
+        if id == m.sender { this.before_its_turn = m.text; }
+    }
     // What it delivers in this step, for the diagram.
     this.delivers.push(m.text);
     this.delivered.push(m.text);
-    this.ids.push(id_of(m));
     this.counts[m.sender - 1] += 1;
-    say("{node} delivers {text}.", me, m.text);
-}
-
-// For each message, those that its sender had delivered before.
-fn remember(nodes) {
-    for node in nodes {
-        let id = node.ids.get(-1);
-        if id?[0] == node.id {
-            this[`${id}`] = node.ids.extract(0, node.ids.len() - 1);
-        }
+    if this.delivers.len() <= most_said() {
+        say("{node} delivers {text}.", me, m.text);
     }
 }
 
@@ -96,14 +128,10 @@ fn remember(nodes) {
 fn always_in_order(nodes) {
     if ORDER in ["best-effort", "reliable"] { return; }
     for node in nodes {
-        if node.id != event.server { continue; }
-        for (id, place) in node.ids {
-            for earlier in this[`${id}`] ?? [] {
-                let is_first = node.ids.index_of(earlier) in 0..place;
-                if !is_first && (ORDER == "causal" || earlier[0] == id[0]) {
-                    fail("{node} delivers {text} too early.", node.id, node.delivered[place]);
-                }
-            }
+        let early =
+            if ORDER == "causal" { node.before_its_cause } else { node.before_its_turn };
+        if early != () {
+            fail("{node} delivers {text} too early.", node.id, early);
         }
     }
 }

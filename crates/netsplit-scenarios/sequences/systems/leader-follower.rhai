@@ -4,9 +4,10 @@
 
 // How many followers must have a write before it is answered.
 const SYNC = 0;
-const ON_DISK = ["leader", "log", "data"];
+const ON_DISK = ["leader", "log", "keys", "values", "data"];
 const SHOW = #{
     store: "data",
+    writes: ["keys", "values"],
     beside: "leader",
     arrows: "leader",
     carries: "count",
@@ -14,14 +15,16 @@ const SHOW = #{
 
 fn first_boot() {
     this.leader = 1;
-    // Each write has an id, and that of the write before it.
+    // The id, the key and the value of each write, in order.
     this.log = [];
+    this.keys = [];
+    this.values = [];
     this.data = #{};
 }
 
 fn start() {
     if SYNC < 0 || SYNC > others.len() {
-        throw "there are not so many followers to wait for";
+        throw "sync must be from 0 to the number of followers";
     }
     this.follow(this.leader);
 }
@@ -30,11 +33,12 @@ fn follow(leader) {
     this.leader = leader;
     this.role = if leader == me { "leader" } else { "follower" };
     // As a leader: how many writes each server has acknowledged,
-    // and the requests that wait for that.
+    // and the places in the log whose clients wait for that.
     this.acknowledged = servers.map(|id| 0);
     this.waiting = [];
-    // As a follower: the writes that have come too early.
-    this.early = [];
+    // As a follower: the writes that have come too early, each
+    // under the id of the write before it.
+    this.early = #{};
     this.joining = ();
 }
 
@@ -44,55 +48,81 @@ fn only_leader() {
     }
 }
 
-fn last_id() { this.log.get(-1)?.id ?? "" }
+fn last_id() { this.log.get(-1) ?? 0 }
+
+// A write as a message, which also names the write before it.
+fn write_at(place) {
+    #{
+        id: this.log[place],
+        after: if place == 0 { 0 } else { this.log[place - 1] },
+        key: this.keys[place],
+        value: this.values[place],
+    }
+}
 
 fn apply(write) {
-    this.log.push(write);
+    if write.after != this.last_id() { this.out_of_order = write.value; }
+    this.log.push(write.id);
+    this.keys.push(write.key);
+    this.values.push(write.value);
     this.data[write.key] = write.value;
 }
+
+// A write's id identifies its request. There are under 100 clients.
+fn id_of(r) { r.number * 100 + r.client }
+fn request_of(id) { #{ client: id % 100, number: id / 100 } }
 
 fn on_request(r) {
     if r.op == "read" { return reply(r, this.data[r.key]); }
     this.only_leader();
-    let id = `${r.client}/${r.number}`;
-    let write = #{ id: id, after: this.last_id(), key: r.key, value: r.value };
+    let write = #{ id: id_of(r), after: this.last_id(), key: r.key, value: r.value };
+    this.waiting.push(this.log.len());
     this.apply(write);
-    this.waiting.push(#{ request: r, count: this.log.len() });
     this.answer();
     send(others, "write", write);
 }
 
 fn answer() {
-    let still_waiting = [];
-    for it in this.waiting {
-        let have_it = this.acknowledged.filter(|n| n >= it.count);
-        if have_it.len() >= SYNC {
-            reply(it.request, it.request.value);
-        } else {
-            still_waiting.push(it);
-        }
+    while this.waiting.len() > 0 {
+        let place = this.waiting[0];
+        if this.acknowledged.filter(|n| n > place).len() < SYNC { return; }
+        reply(request_of(this.log[place]), this.values[place]);
+        this.waiting.shift();
     }
-    this.waiting = still_waiting;
 }
 
-fn on_write(from, m) {
+fn on_write(from, m) { this.take(from, [m]); }
+
+fn on_backlog(from, m) { this.take(from, m.writes); }
+
+fn take(from, writes) {
     if from != this.leader {
         say("{node} does not follow {node}, and ignores its write.", me, from);
         return;
     }
-    if !this.log.some(|write| write.id == m.id) { this.early.push(m); }
-    loop {
-        let last = this.last_id();
-        let next = this.early.index_of(|write| write.after == last);
-        if next < 0 { break; }
-        let write = this.early.remove(next);
-        this.apply(write);
-        this.early.retain(|other| other.id != write.id);
+    let held = ();
+    for write in writes {
+        if write.after == this.last_id() {
+            this.apply(write);
+            this.apply_early();
+        } else if write.id !in this.log {
+            this.early[`${write.after}`] = write;
+            held = write.value;
+        }
     }
-    if this.early.some(|write| write.id == m.id) {
-        say("{node} holds {value} back, because it lacks an earlier write.", me, m.value);
+    if held != () {
+        say("{node} holds {value} back, because it lacks an earlier write.", me, held);
     }
     this.acknowledge();
+}
+
+fn apply_early() {
+    loop {
+        let last = this.last_id();
+        let write = this.early.remove(`${last}`);
+        if write == () { return; }
+        this.apply(write);
+    }
 }
 
 fn acknowledge() {
@@ -100,19 +130,25 @@ fn acknowledge() {
 }
 
 fn on_ack(from, m) {
-    if this.leader != me { return; }
-    let count = this.log.index_of(|write| write.id == m.id) + 1;
-    this.acknowledged[from - 1] = max(this.acknowledged[from - 1], count);
+    if this.leader != me || this.log.get(m.count - 1) != m.id { return; }
+    this.acknowledged[from - 1] = max(this.acknowledged[from - 1], m.count);
     this.answer();
 }
 
 // The leader sends the writes that this server has not
 // acknowledged.
 fn act_replicates_to(server) {
-    this.only_leader();
     if server == me { throw "a leader replicates to another server"; }
-    for write in this.log.extract(this.acknowledged[server - 1]) {
-        send(server, "write", write);
+    this.only_leader();
+    let writes = [];
+    for place in this.acknowledged[server - 1]..this.log.len() {
+        writes.push(this.write_at(place));
+    }
+    // A handler cannot send hundreds of messages.
+    if writes.len() * others.len() > 400 {
+        send(server, "backlog", #{ count: writes.len(), writes: writes });
+    } else {
+        for write in writes { send(server, "write", write); }
     }
 }
 
@@ -143,21 +179,24 @@ fn act_follows(server) {
 fn on_follow(from, m) {
     if this.leader != me { return; }
     this.acknowledged[from - 1] = 0;
-    send(from, "log", #{ count: this.log.len(), ids: this.log.map(|write| write.id) });
+    send(from, "log", #{ count: this.log.len(), ids: this.log });
 }
 
 fn on_log(from, m) {
     if this.joining != from { return; }
-    let own = this.log;
-    this.log = [];
     this.data = #{};
-    for write in own {
-        if write.id in m.ids {
-            this.apply(write);
+    let kept = 0;
+    for place in 0..this.log.len() {
+        if this.log[place] == m.ids.get(place) {
+            this.data[this.keys[place]] = this.values[place];
+            kept += 1;
         } else {
-            say("{node} discards {value}, which {node} lacks.", me, write.value, from);
+            say("{node} discards {value}, which {node} lacks.", me, this.values[place], from);
         }
     }
+    this.log.truncate(kept);
+    this.keys.truncate(kept);
+    this.values.truncate(kept);
     this.follow(from);
     this.acknowledge();
 }
@@ -165,12 +204,8 @@ fn on_log(from, m) {
 // Each server has applied writes in their leader's order.
 fn always_in_order(nodes) {
     for node in nodes {
-        let last = "";
-        for write in node.log {
-            if write.after != last {
-                fail("{node} has applied {value} out of order.", node.id, write.value);
-            }
-            last = write.id;
+        if node.out_of_order != () {
+            fail("{node} has applied {value} out of order.", node.id, node.out_of_order);
         }
     }
 }

@@ -7,7 +7,7 @@ const FENCED = true;
 // The length of a lease, in ms.
 const LEASE = 500;
 const FIRST_TOKEN = 1;
-const ON_DISK = ["token", "holder", "value"];
+const ON_DISK = ["token", "holder", "value", "clock_offset"];
 const SHOW = #{
     inside: "token",
     beside: ["holder", "value"],
@@ -17,6 +17,8 @@ const SHOW = #{
 
 fn lock() { 1 }
 fn storage() { 2 }
+// The longest lease, in ms.
+fn longest() { 60_000 }
 
 // The last token that this server has granted, stored or received.
 fn first_boot() { this.token = (); }
@@ -25,10 +27,14 @@ fn start() {
     if servers.len() < 3 {
         throw "name the lock, the storage, and at least one more server";
     }
+    if LEASE !in 1..=longest() { throw "a lease lasts from 1ms to 60s"; }
+    if FIRST_TOKEN !in 0..=1_000_000_000_000_000 {
+        throw "the first token is a whole number from 0 to 10^15";
+    }
     if me == lock() {
         this.role = "lock";
         // It does not know how much of the lease has passed.
-        if this.holder != () { after(LEASE, "lease"); }
+        if this.holder != () { this.start_lease(); }
     } else if me == storage() {
         this.role = "storage";
     } else {
@@ -63,8 +69,16 @@ fn on_acquire(from, m) {
     }
     this.token = (this.token ?? (FIRST_TOKEN - 1)) + 1;
     this.holder = from;
-    after(LEASE, "lease");
+    this.start_lease();
     send(from, "grant", #{ token: this.token });
+}
+
+fn clock() { now + (this.clock_offset ?? 0) }
+
+// The lease ends at a time on the lock's own clock.
+fn start_lease() {
+    this.lease_ends = this.clock() + LEASE;
+    after(LEASE, "lease");
 }
 
 fn on_grant(from, m) {
@@ -76,6 +90,27 @@ fn on_grant(from, m) {
 fn on_lease() {
     say("The lease of {node} runs out.", this.holder);
     this.holder = ();
+}
+
+// The server's clock jumps. If it is the lock's, a lease ends
+// earlier or later.
+fn act_clock_is(clock_offset) {
+    this.clock_offset = clock_offset;
+    if me != lock() {
+        say("Nothing changes: only {node} reads its clock.", lock());
+    } else if this.holder == () {
+        say("Nothing changes: no lease is running.");
+    } else if this.lease_ends > this.clock() {
+        let left = this.lease_ends - this.clock();
+        if left > longest() {
+            impossible("The lease would last for more than a minute, which this lock does not allow.");
+        }
+        after(left, "lease");
+        say("By this clock, the lease of {node} has {n} ms left.", this.holder, left);
+    } else {
+        stop("lease");
+        this.on_lease();
+    }
 }
 
 // The server sends a value to the storage, without checking its

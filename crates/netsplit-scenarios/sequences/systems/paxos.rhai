@@ -27,7 +27,7 @@ fn first_boot() {
 
 fn start() {
     if ACCEPTORS < 0 || ACCEPTORS > servers.len() {
-        throw "there are not so many servers to accept";
+        throw "acceptors must be from 1 to the number of servers";
     }
     this.role =
         if me in acceptors() { "acceptor" } else { "proposer" };
@@ -60,22 +60,37 @@ fn rank(ballot) {
 
 fn is_majority(ids) { 2 * ids.len() > acceptors().len() }
 
+// The first of the server's own numbers (§2.5) above all that it
+// has used or promised.
+fn next_ballot() {
+    let past = max(this.highest, rank(this.promised)) / 1000;
+    if past < me { return me; }
+    me + ((past - me) / servers.len() + 1) * servers.len()
+}
+
 // Asks the acceptors to promise the server's next ballot.
 fn act_prepares() {
-    // Each server has numbers of its own (§2.5).
-    let ballot = me;
-    let past = max(this.highest, rank(this.promised)) / 1000;
-    if past >= me {
-        ballot += ((past - me) / servers.len() + 1) * servers.len();
-    }
-    this.act_prepares(ballot);
+    let ballot = this.next_ballot();
+    this.prepare(ballot);
 }
 
 // Asks the acceptors to promise this ballot.
 fn act_prepares(ballot) {
-    if rank(ballot) < 1000 {
-        throw "a ballot is a number from 1, such as 2 or 3.1";
+    if rank(ballot) !in 1000..1_000_000_000_000_000_000 {
+        throw "a ballot is a number from 1 with up to 15 digits, such as 2 or 3.1";
     }
+    this.prepare(ballot);
+}
+
+// The server leaves out its next ballot. It does so by itself if
+// another server has used that one.
+fn act_skips_a_ballot() {
+    let ballot = this.next_ballot();
+    this.highest = rank(ballot);
+    say("{node} skips ballot {n}.", me, ballot);
+}
+
+fn prepare(ballot) {
     inspect(|memory| {
         let owner = memory.owners[`${rank(ballot)}`] ?? me;
         if owner != me {

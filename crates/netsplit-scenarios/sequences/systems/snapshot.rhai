@@ -71,8 +71,8 @@ fn on_marker(from, m) {
 
 // The server begins with this much money, in place of 100.
 fn act_starts_with(amount) {
-    if type_of(amount) != "i64" || amount < 0 {
-        throw "a balance is a whole number from 0";
+    if type_of(amount) != "i64" || amount !in 0..=100_000_000_000_000_000 {
+        throw "a balance is a whole number from 0 to 10^17";
     }
     if this.has_traded || this.recorded != () {
         impossible("{node} has already used its balance.", me);
@@ -83,11 +83,13 @@ fn act_starts_with(amount) {
 
 // A complete snapshot adds up to all the money.
 fn always_adds_up(nodes) {
-    if nodes.len() < servers.len() { return; }
+    let all = nodes + crashed;
+    if all.some(|it| it.recorded == () || it.listening != []) {
+        not_yet("The snapshot is incomplete, so nothing was checked.");
+    }
     let sum = 0;
     let money = 0;
-    for node in nodes {
-        if node.recorded == () || node.listening != [] { return; }
+    for node in all {
         sum += node.recorded + node.in_transit;
         money += node.initial;
     }

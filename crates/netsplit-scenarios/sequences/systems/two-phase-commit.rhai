@@ -3,13 +3,19 @@
 
 // Whether a prepared participant must wait for the decision.
 const BLOCK = true;
-const ON_DISK = ["role", "will_vote_no", "has_voted_yes"];
+const ON_DISK = ["role", "will_vote_no", "has_voted_yes", "has_begun"];
 const SHOW = #{ inside: "will_vote_no", carries: "outcome" };
 
 fn first_boot() { this.role = "working"; }
 
 // The first server coordinates. It forgets the votes in a crash.
-fn start() { this.in_favour = []; }
+fn start() {
+    this.in_favour = [];
+    if this.has_begun == true && !this.is_decided() {
+        this.role = "aborted";
+        say("{node} finds no decision on its disk, and decides to abort.", me);
+    }
+}
 
 fn coordinates(server) { server == 1 }
 
@@ -34,6 +40,7 @@ fn only_participant() {
 // The coordinator asks all participants for their votes.
 fn act_prepares() {
     only_coordinator();
+    this.has_begun = true;
     send(others, "prepare");
 }
 
@@ -61,6 +68,11 @@ fn on_prepare(from, m) {
 fn on_vote(from, m) {
     if m.yes && from !in this.in_favour {
         this.in_favour.push(from);
+    }
+    // Like a commit, this is announced by a line, or on request.
+    if !m.yes && !this.is_decided() {
+        this.role = "aborted";
+        say("{node} gets a no from {node}, and decides to abort.", me, from);
     }
 }
 
@@ -109,8 +121,8 @@ fn on_ack(from, m) {}
 
 // A participant asks another server for the decision.
 fn act_asks(server) {
-    only_participant();
     if server == me { throw "a participant asks another server"; }
+    only_participant();
     send(server, "question");
 }
 

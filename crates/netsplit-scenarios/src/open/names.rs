@@ -40,16 +40,15 @@ pub(super) fn resolve(names: &[Name], record: &mut RunRecord) -> Result<(), Open
     // Validation reports why a protocol has no description.
     let Some(about) = names.first().and_then(|_| registry::about_in(&record.scenario)) else { return Ok(()) };
     for Name { entry, pointer, text } in names {
-        let (number, known): (_, Vec<_>) = match &mut record.script[*entry].what {
-            Intervention::FireTimer(_, timer) => {
-                (&mut timer.0, about.timers.iter().map(|it| it.name).collect())
-            }
-            Intervention::Order(_, order) => (&mut order.0, about.orders.iter().map(|it| it.name).collect()),
-            Intervention::Tamper(_, how) => (&mut how.0, about.tampers.iter().map(|it| it.name).collect()),
+        let what = &mut record.script[*entry].what;
+        let known: Vec<_> = match what {
+            Intervention::FireTimer(..) => about.timers.iter().map(|it| it.name).collect(),
+            Intervention::Order(..) => about.orders.iter().map(|it| it.name).collect(),
+            Intervention::Tamper(..) => about.tampers.iter().map(|it| it.name).collect(),
             _ => continue,
         };
         let find = |ending| known.iter().position(|name| letters(name) == letters(text) + ending);
-        *number = find("").or_else(|| find("timer")).ok_or_else(|| OpenError::Bad {
+        let number = find("").or_else(|| find("timer")).ok_or_else(|| OpenError::Bad {
             place: format!("script[{entry}]{}", pointer.replace('/', ".")),
             allowed: if known.is_empty() {
                 "a number".to_owned()
@@ -58,6 +57,12 @@ pub(super) fn resolve(names: &[Name], record: &mut RunRecord) -> Result<(), Open
             },
             given: format!("“{}”", clip(text)),
         })? as u8;
+        match what {
+            Intervention::FireTimer(_, timer) => timer.0 = number,
+            Intervention::Order(_, order) => order.0 = number.into(),
+            Intervention::Tamper(_, how) => how.0 = number,
+            _ => {}
+        }
     }
     Ok(())
 }

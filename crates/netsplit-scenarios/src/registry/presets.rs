@@ -13,6 +13,8 @@ pub const PARAMETER: &str = "preset";
 pub const ELECTION_TIMEOUT: &str = "election_timeout";
 /// A number of a server, which may also be written as its name.
 pub const FIRST_LEADER: &str = "first_leader";
+/// The switch by which the clients' clocks give the timestamps, and not the servers'.
+pub(crate) const CLIENT_TIMESTAMPS: &str = "client_timestamps";
 
 type Values = &'static [(&'static str, &'static str)];
 
@@ -41,7 +43,7 @@ const ETCD: Values = &[
 
 /// Here `preset` is also a released parameter, which alone changes only the servers.
 const CASSANDRA: Values =
-    &[(PARAMETER, "cassandra"), ("skip_dead_coordinator", "true"), ("client_timestamps", "true")];
+    &[(PARAMETER, "cassandra"), ("skip_dead_coordinator", "true"), (CLIENT_TIMESTAMPS, "true")];
 
 /// What etcd 3.6 and its Go client add to [`ETCD`]. A member repeats an unanswered ReadIndex after half a second.
 const ETCD_3_6: Values = &[

@@ -5,14 +5,15 @@ const KEYWORDS: &str = "answered are at by crash crashes cut deletes expect flaw
     not nothing order pauses reaches reaching reads replicates restarts resumes set stands the timer to unanswered wait \
     who with writes";
 
+/// Only a value, such as `C#`, can contain `#`.
 pub(crate) fn is_word(word: &str) -> bool {
     word.chars().count() <= LONGEST_NAME
-        && word.chars().all(|letter| letter.is_alphanumeric() || "_-.".contains(letter) || is_mark(letter))
+        && word.chars().all(|letter| letter.is_alphanumeric() || "_-.#".contains(letter) || is_mark(letter))
         && !KEYWORDS.split(' ').any(|keyword| keyword.eq_ignore_ascii_case(word))
 }
 
 pub(crate) fn is_name(word: &str) -> bool {
-    word.starts_with(char::is_alphabetic) && is_word(word)
+    word.starts_with(char::is_alphabetic) && !word.contains('#') && is_word(word)
 }
 
 /// Whether a character can be part of a word without being a letter, such as an accent, a virama or a joiner.

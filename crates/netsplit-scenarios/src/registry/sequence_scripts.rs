@@ -15,7 +15,8 @@ macro_rules! systems {
     ($($name:literal),*) => { &[$(($name, include_str!(concat!("../../sequences/systems/", $name, ".rhai")))),*] };
 }
 
-/// Links name a system instead of containing it, so a change to one must keep the result of every released line.
+/// Links name a system instead of containing it, so every released line must stay readable, and keep its result unless
+/// that was wrong.
 pub(crate) static SYSTEMS: LazyPart<&[(&str, &str)]> = lazy!(
     systems in classics: &'static [(&'static str, &'static str)] =
         systems!("paxos", "two-phase-commit", "leader-follower", "lease-lock", "broadcast", "snapshot")

@@ -14,14 +14,23 @@ pub(crate) struct Textbook {
     params: &'static [(&'static str, &'static str)],
     /// The parameter for the number of replicas, and those that are a majority of it.
     pub(crate) quorums: Option<(&'static str, [&'static str; 2])>,
+    /// The settings that stay under a preset.
+    with_preset: &'static [(&'static str, &'static str)],
+    /// Parameters without effect under a preset, each with the one that replaces it.
+    pub(crate) replaced: &'static [(&'static str, &'static str)],
+    /// An action of its script, and another that is supplied as often as it takes to make the first possible.
+    pub(crate) remedy: Option<[&'static str; 2]>,
 }
 
 pub(crate) const TEXTBOOKS: [Textbook; 14] = [
     // With these settings, the logs are those of the paper's figures.
     Textbook::new("raft", "raft", &[("leader_noop", "false"), ("max_entries_per_append", "1")]),
-    Textbook::new("multi-paxos", "multi-paxos", &[]),
+    Textbook::new("multi-paxos", "multi-paxos", &[("flexible", "false")]),
     Textbook {
         quorums: Some(("n", ["r", "w"])),
+        // A line names the server that its client asks, so a refusal from that server is the answer.
+        with_preset: &[("round_robin", "false"), ("skip_dead_coordinator", "false")],
+        replaced: &[("r", "read_level"), ("w", "write_level")],
         ..Textbook::new(
             "quorums",
             "quorum-replication",
@@ -30,7 +39,7 @@ pub(crate) const TEXTBOOKS: [Textbook; 14] = [
     },
     Textbook::new("cp", "register", &[("design", "cp")]),
     Textbook::new("ap", "register", &[("design", "ap")]),
-    Textbook::new("paxos", SCRIPT, &[]),
+    Textbook { remedy: Some(["prepares", "skips_a_ballot"]), ..Textbook::new("paxos", SCRIPT, &[]) },
     Textbook::new("two-phase-commit", SCRIPT, &[]),
     Textbook::new("leader-follower", SCRIPT, &[]),
     Textbook::new("lease-lock", SCRIPT, &[]),
@@ -40,6 +49,9 @@ pub(crate) const TEXTBOOKS: [Textbook; 14] = [
     Textbook::new(MESSAGES, IDLE_PROTOCOL, &[]),
     Textbook::new(HISTORY, IDLE_PROTOCOL, &[]),
 ];
+
+/// The settings for which a scenario that was saved from a sequence may have other values than its text gives.
+pub(crate) const CORRECTED: [&str; 3] = ["flexible", "round_robin", "skip_dead_coordinator"];
 
 /// The first words of the transcripts, which no protocol plays.
 const MESSAGES: &str = "messages";
@@ -157,7 +169,7 @@ impl Textbook {
         protocol: &'static str,
         params: &'static [(&'static str, &'static str)],
     ) -> Self {
-        Self { name, protocol, params, quorums: None }
+        Self { name, protocol, params, quorums: None, with_preset: &[], replaced: &[], remedy: None }
     }
 
     /// Sets the textbook's parameters, or a preset instead, and then the author's.
@@ -165,6 +177,7 @@ impl Textbook {
         let given = |name| own.iter().rfind(|(own, _)| *own == name).map(|(_, value)| value);
         if let Some(preset) = given(presets::PARAMETER) {
             presets::set(scenario, presets::PARAMETER, preset.clone());
+            self.with_preset.iter().for_each(|(name, value)| scenario.set_param(name, presets::parse(value)));
         } else {
             self.params.iter().for_each(|(name, value)| scenario.set_param(name, presets::parse(value)));
             if let Some((replicas, quorums)) = self.quorums {

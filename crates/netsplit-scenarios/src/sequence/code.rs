@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use netsplit_words::say;
+use netsplit_words::{found, say};
 
 use super::Mistake;
 use crate::document::error::clip;
@@ -23,7 +23,7 @@ pub(super) struct Code {
     /// The number of the line `code:`, unless the script is only named.
     pub(super) heading: Option<usize>,
     /// Whether it is one of the six systems, which stops only to say what is wrong with a line or a setting.
-    is_system: bool,
+    pub(super) is_system: bool,
 }
 
 /// A constant that `set` can change.
@@ -64,6 +64,12 @@ pub(super) fn split(text: &str) -> (&str, Option<Code>) {
 
 fn is_heading(line: &str) -> bool {
     line.split('#').next().unwrap_or_default().trim().eq_ignore_ascii_case(HEADING)
+}
+
+/// What a built-in system has thrown, without the place in its script.
+pub(super) fn thrown(error: &str) -> String {
+    let what = error.split_once(": ").map_or(error, |(_, what)| what);
+    found(what).unwrap_or(what).to_owned()
 }
 
 /// A text with a script below its lines.
@@ -135,7 +141,6 @@ impl Code {
             return error.to_owned();
         };
         match self.text.lines().nth(line.saturating_sub(1)).filter(|_| self.heading.is_some()) {
-            _ if self.is_system => what.to_owned(),
             Some(code) if ["expect ", "wait ", "impossible:"].iter().any(|start| code.starts_with(start)) => {
                 say!("all that follows `code:` is the script; move `{line}` above it", line = clip(code))
             }

@@ -37,6 +37,8 @@ pub(super) struct Plan {
     pub(super) code: Option<Code>,
     /// The different actions of that script that the lines run.
     pub(super) calls: Vec<String>,
+    /// The places in `calls` of an action and of its [remedy](crate::registry::textbooks::Textbook::remedy).
+    pub(super) remedy: Option<[u16; 2]>,
 }
 
 impl Plan {
@@ -72,6 +74,11 @@ impl Line {
             Action::Form(form, arguments) if form.kind == kind => Some(arguments),
             _ => None,
         }
+    }
+
+    /// Whether it has this number, and a `#` that begins no comment.
+    pub(super) fn is_uncut_line(&self, number: usize) -> bool {
+        self.number == number && self.text.contains('#')
     }
 
     pub(super) fn changes_members_or_disks(&self) -> bool {
@@ -121,6 +128,8 @@ pub(super) struct Arguments {
     pub(super) values: Vec<Written>,
     pub(super) index: u16,
     pub(super) time: SimDuration,
+    /// How far a clock is ahead, in nanoseconds.
+    pub(super) clock_offset: i64,
     pub(super) links: BTreeSet<Link>,
     /// The protocol's number for a timer, a kind of message, an order, a property, a field or a role. For a script's action, its place in [`Plan::calls`].
     pub(super) choice: u16,
@@ -147,6 +156,7 @@ impl Default for Arguments {
             values: Vec::new(),
             index: 0,
             time: SimDuration::ZERO,
+            clock_offset: 0,
             links: BTreeSet::new(),
             choice: 0,
             is_true: true,

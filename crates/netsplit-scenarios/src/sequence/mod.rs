@@ -37,11 +37,14 @@ pub mod transcript;
 
 use std::ops::Range;
 
+use netsplit_sim::describe::ParamValue;
 use netsplit_sim::time::SimTime;
 use netsplit_words::{in_english, say};
 use thiserror::Error;
 
+use crate::document::Scenario;
 use crate::document::run_record::RunRecord;
+use crate::registry::{sequence_scripts, textbooks};
 pub use draft::Draft;
 pub use question::TypedRow;
 pub use read::completion::{Completions, completions};
@@ -224,8 +227,24 @@ pub fn play(text: &str) -> Result<Played, Mistake> {
 
 /// The results of the sequence that a record was saved from; `None` unless its text still gives exactly this run.
 pub fn results_of(record: &RunRecord) -> Option<Vec<LineResult>> {
-    let played = play(&record.scenario.extension().sequence?.text).ok()?;
-    let is_same =
-        played.record.script == record.script && played.record.scenario.is_same_experiment(&record.scenario);
-    is_same.then_some(played.lines)
+    let text = record.scenario.extension().sequence?.text;
+    let is_same = |played: &Played| {
+        played.record.script == record.script && played.record.scenario.is_same_experiment(&record.scenario)
+    };
+    let played = play(&text).ok().filter(is_same);
+    Some(played.or_else(|| in_english(|| play_as_saved(&text, &record.scenario)).filter(is_same))?.lines)
+}
+
+/// Plays a text with the script and the textbook's settings of a saved scenario, which a later release may have corrected.
+fn play_as_saved(text: &str, saved: &Scenario) -> Option<Played> {
+    let with_code = match (saved.params.get(sequence_scripts::CODE), code::split(text).1) {
+        (Some(ParamValue::Name(script)), None) => code::appended(text, script),
+        _ => text.to_owned(),
+    };
+    let (mut plan, None) = read::read(&with_code).ok()? else { return None };
+    text.clone_into(&mut plan.text);
+    for name in textbooks::CORRECTED {
+        saved.params.get(name).into_iter().for_each(|value| plan.scenario.set_param(name, value.clone()));
+    }
+    play::play(&plan).ok()
 }

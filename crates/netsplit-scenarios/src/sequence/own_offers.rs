@@ -5,7 +5,7 @@ use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
 
 use super::Draft;
-use super::forms::{Form, Part};
+use super::forms::{CLOCK_OFFSET, Form, Part};
 use super::line::Action;
 use super::offers::new_value;
 
@@ -37,6 +37,7 @@ fn sample(draft: &Draft, run: &dyn Run, form: &Form, own: &OwnLine, [server, oth
     let words = words(draft, run, own);
     let argument = |round: usize, (place, parameter): (usize, &String)| match own.kind_of(parameter) {
         ParameterKind::Server => run.name_of(if own.is_expectation && place == 0 { server } else { other }),
+        _ if parameter == CLOCK_OFFSET => "1000".to_owned(),
         _ if FOR_WORDS.contains(&parameter.as_str()) => words[round.min(words.len() - 1)].clone(),
         _ => (round + 1).to_string(),
     };
@@ -52,6 +53,7 @@ fn sample(draft: &Draft, run: &dyn Run, form: &Form, own: &OwnLine, [server, oth
     let blank = |part: &Part| match part {
         Part::Subject => run.name_of(server),
         Part::Is => "is".to_owned(),
+        Part::ClockOffset => arguments.next().map(|_| "1s ahead".to_owned()).unwrap_or_default(),
         _ => arguments.next().unwrap_or_default(),
     };
     Sample {

@@ -57,6 +57,8 @@ fn is_inquiry(line: &Line) -> bool {
 /// What students may see of a line. Prose can state anything, so a title or a caption stays only if it asks.
 fn given_part<'a>(plan: &Plan, number: usize, line: &'a str, end: usize) -> &'a str {
     let words = Words::new(number, line);
+    let words =
+        words.uncut().filter(|_| plan.lines.iter().any(|it| it.is_uncut_line(number))).unwrap_or(words);
     let inquiry = plan.lines.iter().find(|it| is_inquiry(it) && (it.number..=it.end).contains(&number));
     let is_given = match (inquiry, words.caption()) {
         _ if show::is_show_line(line) => !show::is_question_line(&words),

@@ -1,5 +1,6 @@
 //! A sequence as an ordinary scenario. Its time is artificial, and chosen so that the page can be followed.
 
+use netsplit_sim::describe::notation::Names;
 use netsplit_sim::extension::sequence::{CommittedEntry, Sequence};
 use netsplit_sim::extension::{Extension, StoryMoment};
 use netsplit_sim::id::NodeId;
@@ -41,9 +42,10 @@ pub(super) fn blank(protocol: &str) -> Result<RunRecord, OpenError> {
 }
 
 /// A script describes itself differently in a sequence, so its lines are read against a run that is one.
-pub(super) fn mark_as_sequence(scenario: &mut Scenario) {
+pub(super) fn mark_as_sequence(scenario: &mut Scenario, servers: &[String]) {
+    let names = Names { servers: servers.to_vec(), ..Names::default() };
     let mut extension = Extension::default();
-    extension.sequence = Some(Box::default());
+    extension.sequence = Some(Box::new(Sequence { names, ..Sequence::default() }));
     scenario.set_extension(&extension);
 }
 

@@ -14,6 +14,7 @@ use crate::document::{Scenario, json};
 use crate::registry::presets;
 #[doc(hidden)]
 pub use partial_cut::{of_partial_cut, relayed_heartbeats};
+pub(crate) use real_systems::missing_replicas;
 
 /// Further warnings are only counted.
 const MOST: usize = 10;
@@ -37,7 +38,7 @@ pub fn of_file(text: &str, record: &RunRecord) -> Vec<String> {
         document["params"][presets::PARAMETER].as_str().filter(|_| document["params"]["ring"].is_null());
     warnings.extend(chosen.and_then(|chosen| real_systems::older_preset(chosen, &record.scenario)));
     warnings.extend(real_systems::short_timeout(record));
-    warnings.extend(real_systems::missing_replicas(&record.scenario));
+    warnings.extend(missing_replicas(&record.scenario));
     warnings.extend(of_partial_cut(record));
     warnings.extend(inert::no_replicas(&record.scenario));
     warnings.extend(inert::lab(&record.scenario));
@@ -66,7 +67,7 @@ pub fn of_change(before: &RunRecord, after: &RunRecord) -> Vec<String> {
         let mut notes = switches::notes(&serde_json::Value::Null, record);
         notes.extend(real_systems::short_timeout(record));
         notes.extend(of_partial_cut(record));
-        notes.extend(real_systems::missing_replicas(&record.scenario));
+        notes.extend(missing_replicas(&record.scenario));
         notes
     });
     notes.retain(|note| !known.contains(note));

@@ -37,7 +37,7 @@ pub(super) fn short_timeout(record: &RunRecord) -> Option<String> {
 }
 
 /// More replicas than servers, which only Cassandra accepts.
-pub(super) fn missing_replicas(scenario: &Scenario) -> Option<String> {
+pub(crate) fn missing_replicas(scenario: &Scenario) -> Option<String> {
     let (Some(&ParamValue::Number(n)), servers) = (scenario.params.get("n"), scenario.nodes) else {
         return None;
     };

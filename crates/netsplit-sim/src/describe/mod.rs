@@ -464,6 +464,13 @@ pub trait Describe: Protocol {
     fn message_content(_config: &Self::Config, _message: &Self::Message) -> Option<String> {
         None
     }
+    /// The timestamp of the write that a message carries, if timestamps decide which write wins.
+    fn message_timestamp(
+        _config: &Self::Config,
+        _message: &Self::Message,
+    ) -> Option<crate::clock::LocalTime> {
+        None
+    }
     /// The index of the last log entry that a message carries, if it carries any.
     #[doc(hidden)]
     fn last_entry_in(_message: &Self::Message) -> Option<u64> {

@@ -1,5 +1,6 @@
 //! What the lines of a sequence need to know of a protocol.
 
+use crate::history::Operation;
 use crate::id::{MessageId, NodeId, TimerName};
 use crate::note::Note;
 
@@ -24,10 +25,31 @@ pub struct SequenceFacts {
     pub repairs_late: bool,
     /// The refusals of orders that are limits of this implementation, and no rules of the protocol.
     pub own_limits: &'static [u16],
+    /// Whose clocks can change a result by being wrong.
+    pub clocks: Clocks,
     /// Set if an elected leader replicates a log.
     pub consensus: Option<ConsensusFacts>,
     /// Set if the servers run a script.
     pub script: Option<ScriptFacts>,
+}
+
+/// The nodes that act on what their clocks read. Timers only measure durations, and so do not count.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Clocks {
+    /// Nobody does.
+    #[default]
+    Unread,
+    /// The servers do.
+    OfServers,
+    /// The clients do.
+    OfClients,
+}
+
+impl Clocks {
+    /// The servers' clocks, if they are read.
+    pub fn of_servers_if(is_read: bool) -> Self {
+        if is_read { Self::OfServers } else { Self::Unread }
+    }
 }
 
 /// How a leader is elected, and how it replicates.
@@ -41,6 +63,8 @@ pub struct ConsensusFacts {
     pub heartbeat: TimerName,
     /// The timer during which a server has promised to help no other leader. It is never fired early.
     pub promise: Option<TimerName>,
+    /// A timer that is never held. If it runs, a server stops counting on those that are silent for two periods.
+    pub contact: Option<TimerName>,
     /// The kind of message with which a candidate asks for a binding vote.
     pub vote_request: u8,
     /// The rules by which a server supports a candidate.
@@ -137,6 +161,8 @@ pub trait ScriptState {
     fn has_refused(&self, server: NodeId) -> bool;
     /// A field of a server, or of its disk if it is down.
     fn field(&self, server: NodeId, name: &str) -> FieldValue;
+    /// The clients' writes in the log of a server or of its disk, if the script keeps such a log.
+    fn writes(&self, server: NodeId) -> Option<Vec<Operation>>;
     /// Whether an in-flight message goes to the sender of the one whose handler has sent it.
     fn is_answer(&self, id: MessageId) -> bool;
     /// The numbers and words that an in-flight message carries.

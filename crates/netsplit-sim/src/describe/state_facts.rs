@@ -41,6 +41,8 @@ pub struct ServerFacts {
     pub ballots: Option<Box<BallotFacts>>,
     /// By key, the version of the value that it holds, if versions are totally ordered. Only their order has a meaning.
     pub versions: Vec<(u32, u64)>,
+    /// By key, the timestamp of the value that it holds, if timestamps order the versions instead.
+    pub timestamps: Vec<(u32, crate::clock::LocalTime)>,
     /// Further parts of its state, each in the few words of a box in a diagram: `A for S3`.
     pub details: Vec<String>,
 }

@@ -53,6 +53,10 @@ impl<P: Describe, O: Properties<P>> DisplayRun for Execution<P, O> {
     fn message_content(&self, id: MessageId) -> Option<String> {
         P::message_content(self.world().config(), self.world().message(id)?)
     }
+
+    fn message_timestamp(&self, id: MessageId) -> Option<crate::clock::LocalTime> {
+        P::message_timestamp(self.world().config(), self.world().message(id)?)
+    }
 }
 
 impl<P: Describe, O: Properties<P>> StateFactsRun for Execution<P, O> {

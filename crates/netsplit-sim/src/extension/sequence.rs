@@ -14,8 +14,6 @@ use crate::time::{SimDuration, SimTime};
 pub const MOST_CHARACTERS: usize = 50_000;
 /// The most lines that it plays.
 pub const MOST_LINES: usize = 500;
-/// The most different actions of a script that it runs, which is the number of orders.
-pub const MOST_CALLS: usize = 256;
 /// A protocol sets a timer of this length to continue its work in the next event, so such a timer is never held.
 const INSTANT: SimDuration = SimDuration(1);
 

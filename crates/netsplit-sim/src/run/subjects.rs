@@ -55,6 +55,10 @@ pub trait DisplayRun {
     fn message_content(&self, _id: MessageId) -> Option<String> {
         None
     }
+    /// The timestamp of the write that an in-flight message carries, if timestamps decide which write wins.
+    fn message_timestamp(&self, _id: MessageId) -> Option<crate::clock::LocalTime> {
+        None
+    }
 }
 
 /// What the state at the cursor means, where its views have only texts.

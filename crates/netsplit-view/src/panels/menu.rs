@@ -218,7 +218,7 @@ fn orders(run: &dyn Run, id: NodeId) -> Vec<Item> {
             })
             .collect();
     }
-    let order = |(name, order): (u8, &Order)| {
+    let order = |(name, order): (u16, &Order)| {
         let label =
             run.operator().order_text(id, OrderName(name)).unwrap_or_else(|| format::capital(order.name));
         does(label, "", Intervention::Order(id, OrderName(name)))

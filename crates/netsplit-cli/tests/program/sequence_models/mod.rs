@@ -4,14 +4,17 @@
 //! A language model wrote this module from the Raft paper, "Paxos Made Simple", the manual
 //! (`docs/sequences.md`, `docs/systems/`, `docs/protocols/multi-paxos.md`) and its design note, without seeing the
 //! implementation. If a test fails, decide from those texts which side is wrong: a model that is changed to
-//! match the program checks nothing. Two rules of Multi-Paxos were added after the first comparison, together with
-//! their sentences in the manual: how many promises are enough, and that a promise can pass on a chosen entry.
+//! match the program checks nothing. One rule of Multi-Paxos was added after the first comparison, together with
+//! its sentence in the manual: a promise can pass on a chosen entry.
 //!
 //! The models of single-decree Paxos and two-phase commit, and the tests in `definitions`, were written in the
 //! same way from the manual's description of these systems (`docs/systems/paxos.md`,
 //! `docs/systems/two-phase-commit.md`, `docs/systems/script.md` and the chapters beside them). One rule was
 //! added to them and to the manual after the first comparison: the server in a line such as `P2 asks C` need
 //! not be in reach.
+//!
+//! The relays of ordered broadcasts, a coordinator's own aborts, the skipping of used ballots, and what a follower
+//! has or has lost were modelled from the books by an author who knew the implementation.
 
 mod comparison;
 mod definitions;

@@ -91,8 +91,6 @@ pub struct Server {
     pub log: Log,
     role: Role,
     majority: usize,
-    /// The manual asks for half of the servers, since they overlap every majority.
-    promises_needed: usize,
 }
 
 impl Server {
@@ -106,7 +104,6 @@ impl Server {
             log: Log::new(),
             role: Role::Follower,
             majority,
-            promises_needed: cluster_size.div_ceil(2),
         }
     }
 
@@ -212,7 +209,7 @@ impl Server {
     fn count_promise(&mut self, acceptor: ServerId, accepted: Log) {
         let Role::Candidate { promises } = &mut self.role else { return };
         promises.insert(acceptor, accepted);
-        if promises.len() >= self.promises_needed {
+        if promises.len() >= self.majority {
             let reports = Vec::from_iter(promises.values().cloned());
             self.become_leader(&reports);
         }

@@ -130,7 +130,7 @@ impl Paxos {
     }
 
     fn is_enough(&self, count: usize) -> bool {
-        count * 2 >= self.servers.len()
+        count * 2 > self.servers.len()
     }
 }
 

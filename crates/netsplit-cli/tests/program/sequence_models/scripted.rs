@@ -44,6 +44,9 @@ pub trait Script: Clone {
     fn receive(&mut self, envelope: Envelope, message: Self::Message) -> Option<Self::Message>;
 
     fn lose_volatile_state(&mut self, id: ServerId);
+
+    /// What a server does when it runs again after a crash.
+    fn recover(&mut self, _id: ServerId) {}
 }
 
 pub type Outbox<M> = Vec<(ServerId, M)>;
@@ -111,6 +114,11 @@ impl<S: Script> Model for Scripted<S> {
 
     fn play(&mut self, line: &Self::Line) -> Result<(), Rejection> {
         self.played_lines += 1;
+        if let Line::Action(server, ..) | Line::Fault(Fault::Restart(server)) = line
+            && self.network.is_crashed(*server)
+        {
+            self.script.recover(*server);
+        }
         match line {
             Line::Action(subject, action, audience) => self.act(*subject, action, audience)?,
             Line::Late(receipt) => self.deliver_late(receipt)?,

@@ -195,12 +195,13 @@ impl SingleDecree {
         acceptors.len() * 2 > self.acceptor_count()
     }
 
-    /// The first of the server's own ballots above all that it has used or promised.
+    /// The first of the server's own ballots above all that it has used or promised, and that no other has used.
     fn next_ballot(&self, id: ServerId) -> Ballot {
         let used = self.owners.iter().filter(|&(_, &owner)| owner == id).map(|(&ballot, _)| ballot).max();
         let highest = used.max(self.servers[id.0].promised);
         let mut own = (id.0 + 1..).step_by(self.servers.len()).map(Ballot);
-        own.find(|&ballot| Some(ballot) > highest).expect("there is always a higher ballot")
+        own.find(|ballot| Some(*ballot) > highest && !self.owners.contains_key(ballot))
+            .expect("there is always a higher ballot")
     }
 
     /// Phase 1a. Different proposers must use different ballots.

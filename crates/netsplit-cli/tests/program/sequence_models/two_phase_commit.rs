@@ -85,6 +85,8 @@ pub struct TwoPhaseCommit {
     pub servers: Vec<Server>,
     /// The participants whose yes the coordinator has. Lost when it crashes.
     yes_votes: BTreeSet<ServerId>,
+    /// Whether the coordinator's log has the start-2PC record.
+    has_started: bool,
     /// Whether the sequence avoids aborts until all have voted. Otherwise hardly any would commit.
     pub aims_to_commit: bool,
 }
@@ -95,7 +97,7 @@ impl Script for TwoPhaseCommit {
 
     fn new(size: usize, random: &mut Random) -> Self {
         let servers = vec![Server::default(); size];
-        Self { servers, yes_votes: BTreeSet::new(), aims_to_commit: random.chance(60) }
+        Self { servers, yes_votes: BTreeSet::new(), has_started: false, aims_to_commit: random.chance(60) }
     }
 
     fn header(&self) -> String {
@@ -121,7 +123,10 @@ impl Script for TwoPhaseCommit {
 
     fn act(&mut self, id: ServerId, action: &Action) -> Result<Outbox<Message>, Rejection> {
         match (id == COORDINATOR, action) {
-            (true, Action::Prepares) => Ok(self.to_participants(Message::Prepare)),
+            (true, Action::Prepares) => {
+                self.has_started = true;
+                Ok(self.to_participants(Message::Prepare))
+            }
             (true, Action::Commits) => self.announce(Decision::Commit),
             (true, Action::Aborts) => self.announce(Decision::Abort),
             (false, Action::WillVoteNo) => self.plan_no(id),
@@ -142,7 +147,9 @@ impl Script for TwoPhaseCommit {
             }
             Message::Reply(decision) => server.decide(decision),
             Message::Vote { is_yes: true } => _ = self.yes_votes.insert(envelope.from),
-            Message::Vote { is_yes: false } | Message::Ack => {}
+            // Step 3 of the protocol.
+            Message::Vote { is_yes: false } => server.decide(Decision::Abort),
+            Message::Ack => {}
         }
         None
     }
@@ -150,6 +157,13 @@ impl Script for TwoPhaseCommit {
     fn lose_volatile_state(&mut self, id: ServerId) {
         if id == COORDINATOR {
             self.yes_votes.clear();
+        }
+    }
+
+    /// A coordinator whose log has a start-2PC record and no decision aborts.
+    fn recover(&mut self, id: ServerId) {
+        if id == COORDINATOR && self.has_started {
+            self.servers[id.0].decision.get_or_insert(Decision::Abort);
         }
     }
 }

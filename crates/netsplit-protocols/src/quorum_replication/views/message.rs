@@ -1,5 +1,6 @@
 //! The views of messages.
 
+use netsplit_sim::clock::LocalTime;
 use netsplit_sim::describe::display::MessageLabel;
 use netsplit_sim::describe::{Field, MessageView, shown_key, shown_value};
 use netsplit_sim::history::Value;
@@ -11,7 +12,7 @@ use crate::kit::shown::{briefly, value_label};
 use crate::quorum_replication::message::{
     Action, Batch, Exchange, Message, Outcome, ReplicaWrite, Request, Tree,
 };
-use crate::quorum_replication::object::Object;
+use crate::quorum_replication::object::{Object, rank};
 use crate::quorum_replication::rpc::{Extra, Rpc};
 
 /// Builds the full view of a message.
@@ -55,6 +56,16 @@ pub(in crate::quorum_replication) fn content(rpc: &Rpc) -> Option<String> {
         }
         _ => None,
     }
+}
+
+/// The timestamp of the one version that a replica is asked to store.
+pub(in crate::quorum_replication) fn timestamp(rpc: &Rpc) -> Option<LocalTime> {
+    let object = match rpc {
+        Rpc::Basic(Message::Write(write)) | Rpc::Extra(Extra::Repair(write)) => &write.object,
+        Rpc::Basic(Message::Repair(_, object)) => object,
+        _ => return None,
+    };
+    rank(object).map(|(time, ..)| time)
 }
 
 /// What the stage draws on a message.

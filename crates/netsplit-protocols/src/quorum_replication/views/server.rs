@@ -1,5 +1,6 @@
 //! The view of a server: its data, its hints and its operations in progress.
 
+use netsplit_sim::clock::LocalTime;
 use netsplit_sim::describe::state_facts::OnlyValue;
 use netsplit_sim::describe::{Field, NodeView, Panel, TablePanel, shown_key, shown_value};
 use netsplit_sim::history::Value;
@@ -102,8 +103,8 @@ pub(in crate::quorum_replication) fn only_value(kept: &Kept) -> Option<OnlyValue
 }
 
 /// The timestamp of each key's latest version.
-pub(in crate::quorum_replication) fn timestamps(kept: &Kept) -> Vec<(u32, u64)> {
-    let latest = |key| rank(&kept.store.get(key)).map(|(time, ..)| (key, time.0.max(0).unsigned_abs()));
+pub(in crate::quorum_replication) fn timestamps(kept: &Kept) -> Vec<(u32, LocalTime)> {
+    let latest = |key| rank(&kept.store.get(key)).map(|(time, ..)| (key, time));
     sorted(&kept.store).into_iter().filter_map(latest).collect()
 }
 

@@ -168,7 +168,7 @@ pub(super) fn run_operated_with(
         script.push(Scheduled {
             at,
             rank: 0,
-            what: Intervention::Order(NodeId::server(subject), OrderName(order)),
+            what: Intervention::Order(NodeId::server(subject), OrderName(order.into())),
         });
         at += ms(pick(draw, &[0, 0, 10, 150]));
     }

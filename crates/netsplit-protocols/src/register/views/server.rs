@@ -1,5 +1,6 @@
 //! The view of a server: its store and its work in progress.
 
+use netsplit_sim::clock::LocalTime;
 use netsplit_sim::describe::state_facts::OnlyValue;
 use netsplit_sim::describe::{Field, Images, NodeView, Panel, TablePanel, notation, shown_key};
 use netsplit_words::{say, word};
@@ -77,11 +78,21 @@ pub(in crate::register) fn versions(disk: &Disk) -> Vec<(u32, u64)> {
         State::Tagged(Tagged { tag, .. }) => tag
             .writer
             .map(|it| tag.number << 40 | u64::from(it.client.index()) << 24 | u64::from(it.serial.0)),
-        State::Stamped(Stamped { stamp, .. }) => stamp.map(|stamp| stamp.time.0.max(0).unsigned_abs()),
         _ => None,
     };
     let store = disk.store.iter().take_while(|_| notation::is_authors());
     store.filter_map(|(key, state)| Some((*key, version(state)?))).collect()
+}
+
+/// By key, the timestamp of each value. Only a sequence asks for them.
+pub(in crate::register) fn timestamps(disk: &Disk) -> Vec<(u32, LocalTime)> {
+    let store = disk.store.iter().take_while(|_| notation::is_authors());
+    store.filter_map(|(key, state)| Some((*key, timestamp(state)?))).collect()
+}
+
+/// The timestamp of a value, if the last writer wins.
+pub(in crate::register) fn timestamp(state: &State) -> Option<LocalTime> {
+    if let State::Stamped(Stamped { stamp: Some(stamp), .. }) = state { Some(stamp.time) } else { None }
 }
 
 fn named_keys(config: &Config, disk: &Disk) -> Vec<Field> {

@@ -66,18 +66,18 @@ impl RunRecord {
         if number == map.changes.len() {
             map.changes.push(change);
         }
-        // This also limits the number to one byte.
+        // This also limits the number.
         map.check()?;
         let text = text_of(&map)?;
         self.change_extension(|extension| extension.map = Some(text));
-        let order = |id| Intervention::Order(id, OrderName(number as u8));
+        let order = |id| Intervention::Order(id, OrderName(number as u16));
         Ok(map.affected(before, after).into_iter().map(order).collect())
     }
 
     fn follow_changes(&mut self, before: &Map, map: &Map, renamed: Renamed<'_>) {
         let number = |order: OrderName| {
             let change = with_names(before.changes.get(usize::from(order.0))?, renamed);
-            u8::try_from(map.changes.iter().position(|other| *other == change)?).ok()
+            u16::try_from(map.changes.iter().position(|other| *other == change)?).ok()
         };
         self.script.retain_mut(|entry| match &mut entry.what {
             Intervention::Order(_, order) => number(*order).map(|number| order.0 = number).is_some(),

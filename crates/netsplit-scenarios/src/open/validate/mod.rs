@@ -218,7 +218,7 @@ fn check_described(record: &RunRecord, about: &About, own: Option<(usize, &str)>
                 (order.0, described, called, "order.order")
             }
             Intervention::Tamper(_, how) => {
-                (how.0, about.tampers.len(), "ways to tamper with a message", "tamper.how")
+                (how.0.into(), about.tampers.len(), "ways to tamper with a message", "tamper.how")
             }
             _ => continue,
         };

@@ -1,15 +1,16 @@
 //! The forms that any system has, if it meets their needs. Help and menus list them in this order.
 
+use netsplit_sim::describe::sequence_facts::Clocks;
 use netsplit_sim::id::{OrderName, TimerName};
 use netsplit_sim::intervention::CrashKind;
 use netsplit_sim::run::Status::{Crashed, Paused, Up};
 use netsplit_words::word;
 
 use super::Part::{
-    Client, Index, Is, KeyToDelete, KeyToRead, Message, NewValue, Optional, Order, Phrase, Property,
-    Receiver, Servers, Sides, Subject, Time, Timer, Value, Values,
+    Client, ClockOffset, Index, Is, KeyToDelete, KeyToRead, Message, NewValue, Optional, Order, Phrase,
+    Property, Receiver, Servers, Sides, Subject, Time, Timer, Value, Values,
 };
-use super::{Announces, Asks, Clauses, Form, Kind, Needs};
+use super::{ANSWERED, Announces, Asks, CLOCK_IS, Clauses, Form, Kind, Needs};
 use crate::sequence::line::{Fault, UpTo};
 use crate::sequence::offers::Entry;
 
@@ -163,6 +164,22 @@ pub(super) const FORMS: &[Form] = &[
         play: |player, line| player.strike_all(&line.servers, Fault::Crash(CrashKind::LoseDisk)),
         ..Form::PLAIN
     },
+    Form {
+        parts: &[Subject, Phrase(CLOCK_IS), ClockOffset],
+        needs: Needs::Clocks(Clocks::OfServers),
+        example: "S2's clock is 5s behind",
+        help: word!("The server's clock jumps, and stays this far “behind” or “ahead”."),
+        play: |player, line| player.set_clock(line.server, line.clock_offset),
+        ..Form::PLAIN
+    },
+    Form {
+        parts: &[Client, Phrase(CLOCK_IS), ClockOffset],
+        needs: Needs::Clocks(Clocks::OfClients),
+        example: "Alice's clock is 5s behind",
+        help: word!("The client's clock jumps, and stays this far “behind” or “ahead”."),
+        play: |player, line| line.client.map_or(Ok(()), |client| player.set_clock(client, line.clock_offset)),
+        ..Form::PLAIN
+    },
     CUT,
     Form {
         parts: &[Phrase("heal")],
@@ -194,7 +211,7 @@ pub(super) const FORMS: &[Form] = &[
         example: "order ORDER S2",
         help: word!("An operator's command, such as adding this server to the cluster."),
         cues: "order/add/remov/promot/demot/snapshot",
-        play: |player, line| player.order(line.server, OrderName(line.choice as u8), &line.audience),
+        play: |player, line| player.order(line.server, OrderName(line.choice), &line.audience),
         ..Form::PLAIN
     },
     Form {
@@ -244,7 +261,9 @@ pub(super) const FORMS: &[Form] = &[
         needs: Needs::Contents,
         asks: Asks::Contents,
         example: "expect S2 has A",
-        help: word!("The server holds exactly these values, in this order. For none, write “nothing”."),
+        help: word!(
+            "The server stores exactly these values. A log counts whole, and in its order. For none, write “nothing”."
+        ),
         cues: "has/have/contain/holds/hold/log",
         play: |player, line| player.expect_contents(line.server, &line.values),
         ..EXPECTATION
@@ -307,7 +326,7 @@ pub(super) const FORMS: &[Form] = &[
         ..EXPECTATION
     },
     Form {
-        parts: &[Phrase("expect"), Phrase("the read"), Is, Phrase("answered/acknowledged")],
+        parts: &[Phrase("expect"), Phrase("the read"), Is, Phrase(ANSWERED)],
         needs: Needs::EarlierRead,
         asks: Asks::Read,
         example: "expect the read is answered",
@@ -317,7 +336,7 @@ pub(super) const FORMS: &[Form] = &[
         ..EXPECTATION
     },
     Form {
-        parts: &[Phrase("expect"), Phrase("the write"), Is, Phrase("answered/acknowledged")],
+        parts: &[Phrase("expect"), Phrase("the write"), Is, Phrase(ANSWERED)],
         needs: Needs::EarlierWrite,
         asks: Asks::Write,
         example: "expect the write is answered",
@@ -332,7 +351,9 @@ pub(super) const FORMS: &[Form] = &[
         needs: Needs::Contents,
         asks: Asks::Contents,
         example: "expect A is not lost",
-        help: word!("A value is lost if no server has it, not even one that is down."),
+        help: word!(
+            "A value is lost if no server has it or a write that overwrote it, not even a server that is down."
+        ),
         play: |player, line| player.expect_loss(&line.values, line.is_true),
         ..EXPECTATION
     },

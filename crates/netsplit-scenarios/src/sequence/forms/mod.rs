@@ -6,7 +6,7 @@ mod own;
 mod raft;
 mod script;
 
-use netsplit_sim::describe::sequence_facts::{OwnLine, ScriptFacts};
+use netsplit_sim::describe::sequence_facts::{Clocks, OwnLine, ScriptFacts};
 
 use super::line::Arguments;
 use super::offers::{Entry, Situation};
@@ -16,6 +16,13 @@ pub(super) use common::{CLIENT_READ, CLIENT_WRITE, CUT, DELIVERY, READ, WRITE};
 
 /// The rows that a protocol adds to the common ones.
 const ADDED: [(&str, &[Form]); 1] = [(log_tables::PROTOCOL, raft::FORMS)];
+
+/// Two words for one thing, in every system.
+const ANSWERED: &str = "answered/acknowledged";
+/// The words after the owner of a clock.
+const CLOCK_IS: &str = "clock is";
+/// The parameter of a script's action that takes a [`Part::ClockOffset`].
+pub(super) const CLOCK_OFFSET: &str = "clock_offset";
 
 /// One way to write a line, and what it does.
 pub(super) struct Form {
@@ -71,6 +78,8 @@ pub(super) enum Part {
     Index,
     /// A duration: `time`.
     Time,
+    /// `5s behind`, `5s ahead` or `right`: `clock_offset`. A script gets it in milliseconds, in `words`.
+    ClockOffset,
     /// The sides of a partition: `links`.
     Sides,
     /// One of the protocol's timers: `choice`.
@@ -177,6 +186,8 @@ pub(super) enum Needs {
     Orders,
     EarlierRead,
     EarlierWrite,
+    /// Clocks of this kind that are read. Without them the line can still be written, and says that it has no effect.
+    Clocks(Clocks),
     /// The assumptions of typed logs.
     PlainLogs,
 }
@@ -227,7 +238,7 @@ impl Form {
             };
             let gap = match part {
                 _ if line.is_empty() || words.is_empty() => "",
-                Part::Timer | Part::Field => "'s ",
+                Part::Timer | Part::Field | Part::Phrase(CLOCK_IS) => "'s ",
                 _ => " ",
             };
             line.extend([gap, words]);
@@ -242,6 +253,14 @@ impl Form {
 impl Part {
     pub(super) fn is_blank(self) -> bool {
         !matches!(self, Self::Phrase(_) | Self::Optional(_) | Self::To)
+    }
+
+    /// Whether it ends with a word of the author's choice.
+    pub(super) fn is_value(self) -> bool {
+        matches!(
+            self,
+            Self::NewValue | Self::Value | Self::Values | Self::OwnWord | Self::OwnWords | Self::Carried
+        )
     }
 }
 

@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use netsplit_sim::describe::sequence_facts::{OwnLine, ParameterKind};
 
 use super::common::EXPECTATION;
-use super::{Clauses, Form, Part};
+use super::{ANSWERED, CLOCK_OFFSET, Clauses, Form, Part};
 
 thread_local! {
     /// Forms live as long as the description of their script, which is for ever, so each is made only once.
@@ -61,7 +61,11 @@ fn expectation(line: &'static OwnLine, words: &[&str]) -> Vec<Part> {
 }
 
 fn phrase(words: &[&str]) -> Option<Part> {
-    (!words.is_empty()).then(|| Part::Phrase(words.join(" ").leak()))
+    match words {
+        [] => None,
+        ["answered"] => Some(Part::Phrase(ANSWERED)),
+        _ => Some(Part::Phrase(words.join(" ").leak())),
+    }
 }
 
 /// A parameter such as `from_server` brings its first word.
@@ -69,6 +73,7 @@ fn argument(line: &OwnLine, parameter: &str) -> impl Iterator<Item = Part> {
     let before = parameter.strip_suffix("_server").filter(|word| !word.is_empty() && !word.contains('_'));
     let blank = match line.kind_of(parameter) {
         ParameterKind::Server => Part::OwnServer,
+        ParameterKind::Word if parameter == CLOCK_OFFSET => Part::ClockOffset,
         ParameterKind::Word => Part::OwnWord,
         ParameterKind::Words => Part::OwnWords,
     };

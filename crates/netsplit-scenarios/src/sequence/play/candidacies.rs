@@ -5,6 +5,7 @@ use std::ops::Range;
 use netsplit_sim::describe::sequence_facts::ConsensusFacts;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::intervention::Intervention;
+use netsplit_sim::time::SimTime;
 use netsplit_words::say;
 
 use super::messages::Filter;
@@ -46,6 +47,26 @@ impl Player<'_> {
             time = end.since(self.run.now())
         ));
         self.pass_time(end)
+    }
+
+    /// When the current period ends in which a server notes whom it hears from, if it has such periods.
+    pub(super) fn contact_ends(&self, facts: &ConsensusFacts, server: NodeId) -> Option<SimTime> {
+        self.expiry(server, facts.contact?)
+    }
+
+    /// Lets so much time pass that a server counts on no other. A leader restarts to stand, which would undo that.
+    pub(super) fn outlast_contact(&mut self, facts: &ConsensusFacts, server: NodeId) -> Attempt {
+        self.prepare(facts, server, &Audience::default())?;
+        let began = self.run.now();
+        for _ in 0..2 {
+            self.pass_time(self.contact_ends(facts, server).unwrap_or(began))?;
+        }
+        self.say(say!(
+            "First, {time} pass, until {name} no longer counts the servers that are silent.",
+            time = self.run.now().since(began),
+            name = self.name(server)
+        ));
+        Ok(())
     }
 
     /// Returns the step after which it began.

@@ -2,6 +2,7 @@
 
 use netsplit_sim::history::{OpRow, Operation, Outcome, Value};
 use netsplit_sim::id::NodeId;
+use netsplit_sim::property::CheckStatus;
 use netsplit_sim::run::Status;
 use netsplit_words::say;
 
@@ -26,13 +27,12 @@ impl Player<'_> {
 
     /// `expect S2 has A B`.
     pub(in crate::sequence) fn expect_contents(&self, server: NodeId, expected: &[Written]) -> Attempt {
-        let mut found = self.contents(server)?;
-        let holds = if self.plan.facts.consensus.is_some() {
+        let log = self.logged_writes(server);
+        let is_ordered = log.is_some();
+        let found = log.map_or_else(|| self.contents(server), Ok)?;
+        let holds = if is_ordered {
             expected.len() == found.len() && expected.iter().zip(&found).all(|(it, found)| it.is_of(found))
         } else {
-            found.retain(|found| {
-                expected.is_empty() || expected.iter().any(|it| it.key.is_none_or(|key| key == found.key))
-            });
             is_same_set(expected, &found)
         };
         met(holds, say!("{name} has {contents}.", name = self.name(server), contents = self.listed(&found)))
@@ -40,15 +40,21 @@ impl Player<'_> {
 
     /// `expect A is lost`.
     pub(in crate::sequence) fn expect_loss(&self, values: &[Written], is_true: bool) -> Attempt {
+        let successors = self.successors(values);
         let mut holders = Nodes::new();
+        let mut survivor = successors.iter().copied().find(Operation::is_delete);
         for server in self.servers() {
-            let has_it = self.contents(server)?.iter().any(|held| values.iter().any(|it| it.is_of(held)));
-            holders.extend(has_it.then_some(server));
+            let contents = self.contents(server)?;
+            holders
+                .extend(contents.iter().any(|held| values.iter().any(|it| it.is_of(held))).then_some(server));
+            survivor = contents.into_iter().find(|held| successors.contains(held)).or(survivor);
         }
-        met(
-            holders.is_empty() == is_true,
-            say!("Servers that have it: {servers}.", servers = self.list(&holders)),
-        )
+        let found = match survivor.filter(|_| holders.is_empty()) {
+            Some(delete) if delete.is_delete() => say!("It is deleted, and not lost.").to_owned(),
+            Some(write) => say!("It is overwritten by {value}, and not lost.", value = self.content(&write)),
+            None => say!("Servers that have it: {servers}.", servers = self.list(&holders)),
+        };
+        met((holders.is_empty() && survivor.is_none()) == is_true, found)
     }
 
     /// `expect A is committed`.
@@ -101,11 +107,14 @@ impl Player<'_> {
     }
 
     /// `expect election-safety is violated`.
-    pub(in crate::sequence) fn expect_violation(&self, property: u16, is_true: bool) -> Attempt {
+    pub(in crate::sequence) fn expect_violation(&mut self, property: u16, is_true: bool) -> Attempt {
         if self.plan.code.is_some() && self.run.facts().is_liveness(property) {
             return not_played(say!("A sequence does not check what must happen eventually.").to_owned());
         }
         let holds = self.run.violations().iter().any(|(_, it)| it.property == property);
+        if let CheckStatus::NotChecked(reason) = self.run.check_status(property) {
+            self.warnings.push(reason);
+        }
         met(holds == is_true, say!("It is {holds, select, true {violated} other {not violated}}.", holds))
     }
 

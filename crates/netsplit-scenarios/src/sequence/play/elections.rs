@@ -142,8 +142,26 @@ impl Player<'_> {
         }
     }
 
-    /// Lets a server stand, even if it leads, until it has won or cannot win.
+    /// Lets a server stand, even if it leads, until it has won or cannot win. Time passes first if only that is missing.
     fn hold_election(
+        &mut self,
+        facts: &ConsensusFacts,
+        server: NodeId,
+        epoch: Option<u64>,
+        audience: &Audience,
+    ) -> Attempt {
+        let wins = |mut fork: Self| fork.stand_for_election(facts, server, epoch, audience).is_ok();
+        let wins_later = || {
+            let mut fork = self.fork();
+            fork.outlast_contact(facts, server).is_ok() && wins(fork)
+        };
+        if self.contact_ends(facts, server).is_some() && !wins(self.fork()) && wins_later() {
+            self.outlast_contact(facts, server)?;
+        }
+        self.stand_for_election(facts, server, epoch, audience)
+    }
+
+    fn stand_for_election(
         &mut self,
         facts: &ConsensusFacts,
         server: NodeId,

@@ -1,7 +1,8 @@
-//! What is done to the servers from outside: faults, walls, timers and the passing of time.
+//! What is done to the servers from outside: faults, walls, clocks, timers and the passing of time.
 
 use std::collections::BTreeSet;
 
+use netsplit_sim::describe::sequence_facts::Clocks;
 use netsplit_sim::id::{Link, NodeId, TimerName, WallId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::run::Status;
@@ -100,6 +101,31 @@ impl Player<'_> {
             self.say(say!("Nothing changes: there is no wall.").to_owned());
         }
         walls.into_iter().try_for_each(|(wall, _)| self.intervene(Intervention::RemoveWall(wall)))
+    }
+
+    /// `S2's clock is 5s behind`. The offset is from true time, and not from the clock's last setting.
+    pub(in crate::sequence) fn set_clock(&mut self, node: NodeId, offset: i64) -> Attempt {
+        let without_effect = match (self.plan.facts.clocks, node.is_client()) {
+            (Clocks::OfServers, false) | (Clocks::OfClients, true) => None,
+            (Clocks::OfServers, true) => {
+                Some(say!("Nothing changes: with these settings, only the servers read their clocks."))
+            }
+            (Clocks::OfClients, false) => {
+                Some(say!("Nothing changes: with these settings, timestamps come from the clients' clocks."))
+            }
+            (Clocks::Unread, _) => {
+                Some(say!("Nothing changes: with these settings, this system reads no clock."))
+            }
+        };
+        if let Some(warning) = without_effect {
+            self.warnings.push(warning.to_owned());
+            return Ok(());
+        }
+        let shifts = self.run.script().iter().filter_map(|entry| match entry.what {
+            Intervention::ClockOffset(id, shift) if id == node => Some(shift),
+            _ => None,
+        });
+        self.perform(Intervention::ClockOffset(node, offset - shifts.sum::<i64>()), Filter::All)
     }
 
     /// `S1's handoff timer fires`.

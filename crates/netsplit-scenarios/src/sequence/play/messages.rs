@@ -40,7 +40,7 @@ impl Player<'_> {
 
     pub(super) fn intervene(&mut self, what: Intervention) -> Attempt {
         if self.run.script().len() >= limits::INTERVENTIONS {
-            return not_played(say!(
+            return self.overrun(say!(
                 "A run has at most {most} faults and withheld messages; use fewer servers or lines.",
                 most = limits::INTERVENTIONS
             ));
@@ -104,10 +104,10 @@ impl Player<'_> {
 
     fn step(&mut self) -> Attempt {
         if self.run.step().0 >= MOST_STEPS {
-            return not_played(say!("A sequence has at most {most} events.", most = MOST_STEPS));
+            return self.overrun(say!("A sequence has at most {most} events.", most = MOST_STEPS));
         }
         self.check_work()?;
-        self.run.step_forward()?;
+        self.run.step_forward().inspect_err(|_| self.is_overrun = true)?;
         self.remember_step();
         Ok(())
     }

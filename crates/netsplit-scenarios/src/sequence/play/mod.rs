@@ -5,11 +5,11 @@
 //! | `is elected`, `stands`, `who can be elected?` | `elections.rs`, `candidacies.rs`, `tally.rs` |
 //! | requests and orders | `requests.rs` |
 //! | `replicates`, and a leader that brings others up to date | `replication.rs` |
-//! | faults, walls, timers and `wait` | `environment.rs` |
+//! | faults, walls, clocks, timers and `wait` | `environment.rs` |
 //! | `reaching`, `unanswered` and late messages | `messages.rs` |
 //! | typed logs, `can entry 3 of S1 be lost?` | `logs.rs` |
 //! | the actions, expectations and late messages of a script | `scripts.rs`, and `spread.rs` for their limits |
-//! | `expect` | `claims.rs` |
+//! | `expect` | `claims.rs`, and `overwrites.rs` for what is lost |
 //!
 //! `state.rs` looks at the run, `past.rs` remembers what it would forget, `wording.rs` names things, and `news.rs` says
 //! what a line has changed.
@@ -21,6 +21,7 @@ mod environment;
 mod logs;
 mod messages;
 mod news;
+mod overwrites;
 mod past;
 mod replication;
 mod requests;
@@ -43,7 +44,7 @@ use netsplit_words::say;
 
 use super::forms::Kind;
 use super::line::{Action, Line, Plan};
-use super::record::{PAUSE, Recording};
+use super::record::{HOP, PAUSE, Recording};
 use super::{LineResult, Mistake, Played, Supplied, Verdict};
 use crate::document::error::OpenError;
 use crate::document::limits;
@@ -91,6 +92,18 @@ pub(super) struct Player<'a> {
     supplied: Option<Supplied>,
     /// How the latest candidacy has ended.
     tally: Option<Tally>,
+    /// Why the author may have meant something else by the current line.
+    warnings: Vec<String>,
+    /// Whether the run has hit a limit in the middle of a line. A replay would go on from there, so that line is undone.
+    is_overrun: bool,
+}
+
+/// Where the recording of a run ends.
+#[derive(Clone, Copy)]
+struct End {
+    at: SimTime,
+    interventions: usize,
+    waits: usize,
 }
 
 pub(super) fn play(plan: &Plan) -> Result<Played, Mistake> {
@@ -101,19 +114,23 @@ fn play_lines(plan: &Plan) -> Result<Played, OpenError> {
     let mut player = Player::new(plan, start(plan)?, Past::new(plan));
     let mut start = player.start_script().err();
     let opens = player.run.now() + SimDuration(PAUSE.0 * 3 / 4);
+    // If even the start overruns, none of its messages may arrive.
+    let mut undone = player.is_overrun.then_some(End { at: SimTime(HOP.0 / 2), interventions: 0, waits: 0 });
     let mut warnings = plan.warnings.iter().peekable();
     let mut lines: Vec<LineResult> = Vec::new();
     for line in &plan.lines {
-        let from = player.run.now() + PAUSE;
+        let before = undone.unwrap_or_else(|| player.end());
         let has_ended = lines.last().is_some_and(|last| last.verdict.ends_playing());
         let verdict = match start.take() {
             Some(failure) => player.fail(failure),
             None if has_ended => Verdict::NotReached,
             None => player.play(line),
         };
+        undone = player.is_overrun.then_some(before);
+        let until = if player.is_overrun { before.at } else { player.run.now().max(before.at) };
         // The first line also gets the warnings about the system, which has no result of its own.
         let own = std::iter::from_fn(|| warnings.next_if(|(number, _)| *number <= line.end));
-        let own = Vec::from_iter(own.map(|(_, warning)| warning.clone()));
+        let own = Vec::from_iter(own.map(|(_, warning)| warning.clone()).chain(take(&mut player.warnings)));
         let gist = player.gist.take();
         lines.push(LineResult {
             number: line.number,
@@ -125,11 +142,12 @@ fn play_lines(plan: &Plan) -> Result<Played, OpenError> {
             warnings: own,
             is_unanswered: take(&mut player.is_unanswered) && line.kind() == Some(Kind::Request),
             how: take(&mut player.how),
-            period: [from, player.run.now().max(from)],
+            period: [before.at, until],
             supplied: player.supplied.take(),
         });
     }
-    Ok(player.finish(lines, opens))
+    let end = undone.unwrap_or_else(|| player.end());
+    Ok(player.finish(lines, opens, end))
 }
 
 /// Opens a run with a client for each request, because it is not known yet how many will stay open.
@@ -160,6 +178,8 @@ impl<'a> Player<'a> {
             candidate: None,
             supplied: None,
             tally: None,
+            warnings: Vec::new(),
+            is_overrun: false,
         }
     }
 
@@ -174,10 +194,12 @@ impl<'a> Player<'a> {
     fn attempt(&mut self, line: &Line) -> Verdict {
         let before = self.snapshot();
         self.candidate = None;
+        let held = self.held_values();
         let acted = self.act(line);
+        self.remember_overwrites(&held, before.step);
         let verdict =
             self.check_script().and(acted).map_or_else(|failure| self.fail(failure), |()| Verdict::Holds);
-        if !matches!(line.action, Action::Logs(_)) {
+        if !self.is_overrun && !matches!(line.action, Action::Logs(_)) {
             self.tell_news(&before, self.candidate);
         }
         if verdict != Verdict::Holds {
@@ -198,6 +220,7 @@ impl<'a> Player<'a> {
         let mut fork = self.fork();
         let verdict = fork.attempt(line);
         self.said = fork.said;
+        self.warnings = fork.warnings;
         self.gist = fork.gist;
         self.say(say!("This was only an attempt, and changes nothing.").to_owned());
         let reason = match verdict {
@@ -238,20 +261,36 @@ impl<'a> Player<'a> {
         }
     }
 
+    /// Ends the line at a limit.
+    fn overrun<T>(&mut self, reason: String) -> Attempt<T> {
+        self.is_overrun = true;
+        not_played(reason)
+    }
+
+    /// Where the run ends unless another line is played.
+    fn end(&self) -> End {
+        End {
+            at: self.run.now() + PAUSE,
+            interventions: self.run.script().len(),
+            waits: self.past.waits.len(),
+        }
+    }
+
     /// The messages that no line has asked for were lost, which changes no event of the run.
-    fn finish(self, lines: Vec<LineResult>, opens: SimTime) -> Played {
+    fn finish(self, lines: Vec<LineResult>, opens: SimTime, end: End) -> Played {
         let lost = BTreeSet::from_iter(self.past.withheld.iter().map(|sent| sent.id));
-        let mut schedule = self.run.script().to_vec();
+        let mut schedule = self.run.script()[..end.interventions].to_vec();
         for entry in &mut schedule {
             if let Some(id) = entry.what.message().filter(|id| lost.contains(id)) {
                 entry.what = Intervention::Drop(id);
             }
         }
         let Past { homes, waits, committed_entries, .. } = &self.past;
-        let mut record = Recording { schedule, homes, waits, commits: committed_entries, results: &lines }
+        let commits = &committed_entries[..committed_entries.partition_point(|entry| entry.at <= end.at)];
+        let mut record = Recording { schedule, homes, waits: &waits[..end.waits], commits, results: &lines }
             .into_record(self.plan);
-        record.scenario.until = self.run.now() + PAUSE;
-        record.scenario.opens = opens;
+        record.scenario.until = end.at;
+        record.scenario.opens = opens.min(end.at);
         Played { record, lines }
     }
 }

@@ -3,6 +3,7 @@
 use netsplit_sim::describe::{LogKind, Weight, shown_key};
 use netsplit_sim::history::{Operation, Value};
 use netsplit_sim::id::{NodeId, Step};
+use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Status;
 use netsplit_words::say;
 
@@ -16,7 +17,7 @@ const MOST_SAID: usize = 20;
 
 /// How things stood before a line.
 pub(super) struct Snapshot {
-    step: Step,
+    pub(super) step: Step,
     leaders: Nodes,
     committed: usize,
 }
@@ -219,6 +220,22 @@ impl Player<'_> {
             say!("{value} is on {holders}.", value, holders)
         };
         self.sum_up(sentence);
+    }
+
+    /// Says why no replica has a write that was just acknowledged.
+    pub(super) fn tell_later_timestamp(&mut self, write: &Operation) {
+        if !self.run.script().iter().any(|entry| matches!(entry.what, Intervention::ClockOffset(..))) {
+            return;
+        }
+        let held = self.run.replicas().remove(&write.key).unwrap_or_default();
+        let held = Vec::from_iter(held.values().flatten().map(|value| Operation::write(write.key, *value)));
+        if let Some(kept) = held.first().filter(|_| !held.contains(write) && !write.is_delete()) {
+            self.sum_up(say!(
+                "The replicas keep {kept}, because its timestamp is later than that of {value}.",
+                kept = self.content(kept),
+                value = self.content(write)
+            ));
+        }
     }
 
     /// Says which replicas have what a write stores.

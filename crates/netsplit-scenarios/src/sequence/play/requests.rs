@@ -1,7 +1,7 @@
 //! Clients' requests and operators' orders.
 
 use netsplit_sim::describe::sequence_facts::ConsensusFacts;
-use netsplit_sim::history::{OpRow, Operation};
+use netsplit_sim::history::{OpRow, Operation, Outcome};
 use netsplit_sim::id::{NodeId, OrderName, Step};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::order::OrderState;
@@ -10,7 +10,7 @@ use netsplit_words::say;
 use super::messages::Filter;
 use super::{Attempt, Player, impossible, not_played};
 use crate::sequence::line::{Audience, Nodes};
-use crate::stepping;
+use crate::{stepping, warnings};
 
 /// A client's request to one server.
 #[derive(Clone, Copy)]
@@ -197,8 +197,15 @@ impl Player<'_> {
         self.check_audience(server, audience)?;
         let since = self.send(request, audience)?;
         self.tell_objections(since);
+        let outcome = self.run.history().last().and_then(|row| Some(row.returned.as_ref()?.1.clone()));
+        if outcome == Some(Outcome::Fail) {
+            self.said.extend(warnings::missing_replicas(&self.plan.scenario));
+        }
         if !operation.is_read() {
             self.tell_replicas(&operation);
+            if matches!(outcome, Some(Outcome::Ok(_))) {
+                self.tell_later_timestamp(&operation);
+            }
         }
         let asked = &self.addressed_since(since) - &Nodes::from([server]);
         let has_replied =

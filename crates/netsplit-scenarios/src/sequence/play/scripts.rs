@@ -34,11 +34,20 @@ impl Player<'_> {
     }
 
     /// After an error in a script, nothing that its servers do says anything about the protocol.
-    pub(super) fn check_script(&self) -> Attempt {
-        error_in(&*self.run).map_or(Ok(()), |error| self.script_error(&error))
+    pub(super) fn check_script(&mut self) -> Attempt {
+        let Some(error) = error_in(&*self.run) else { return Ok(()) };
+        self.is_overrun |= self.is_system();
+        self.script_error(&error)
     }
 
     fn script_error<T>(&self, error: &str) -> Attempt<T> {
+        // The settings and the arguments of a built-in system were checked when they were read, which leaves its limits.
+        if self.is_system() {
+            return not_played(
+                say!("This is more than a server can hold or do at once; use fewer servers or lines.")
+                    .to_owned(),
+            );
+        }
         let problem = self.plan.code.as_ref().map_or_else(|| error.to_owned(), |code| code.explained(error));
         not_played(say!("The script stops: {problem}.", problem))
     }
@@ -82,13 +91,32 @@ impl Player<'_> {
         self.wake(line.server)?;
         self.check_script()?;
         if let (false, reason) = self.trial(line)? {
-            return impossible(reason);
+            let Some(remedy) = self.working_remedy(line) else { return impossible(reason) };
+            self.supply(remedy, line)?;
         }
         self.check_audience(line.server, &line.audience)?;
         let since = self.run.step();
-        let order = Intervention::Order(line.server, OrderName(line.choice as u8));
+        let order = Intervention::Order(line.server, OrderName(line.choice));
         self.with_changes_told(|player| player.perform(order, Filter::Line(line.server, &line.audience)))?;
         self.conclude_handler(line.server, since, &line.audience)
+    }
+
+    /// The order that makes an impossible action possible.
+    fn working_remedy(&self, line: &Arguments) -> Option<OrderName> {
+        let [action, remedy] = self.plan.remedy?;
+        let remedy = OrderName(remedy);
+        (action == line.choice && self.fork().supply(remedy, line).is_ok_and(|works| works)).then_some(remedy)
+    }
+
+    /// Repeats a remedy until the action is possible, and returns whether it is. Each line can be one obstacle.
+    fn supply(&mut self, remedy: OrderName, line: &Arguments) -> Attempt<bool> {
+        for _ in &self.plan.lines {
+            self.perform(Intervention::Order(line.server, remedy), Filter::All)?;
+            if self.trial(line)?.0 {
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 
     /// Fails if a server has called its line impossible, and otherwise says whom its messages could not reach.

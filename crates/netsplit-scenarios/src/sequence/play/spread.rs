@@ -6,7 +6,7 @@ use netsplit_sim::event::{EventKind, Fate, Sent};
 use netsplit_sim::id::{MessageId, NodeId, Step};
 use netsplit_words::say;
 
-use super::{Attempt, Player, not_played};
+use super::{Attempt, Player};
 use crate::sequence::code::{MOST_HOPS, MOST_MESSAGES};
 
 /// The work of all handlers in a sequence, which is about a second's.
@@ -34,8 +34,8 @@ impl Player<'_> {
             spread.hops.insert(sent.id, hops);
             is_too_far |= hops > MOST_HOPS;
         }
-        if spread.hops.len() > MOST_MESSAGES {
-            return not_played(say!(
+        if spread.hops.len() > MOST_MESSAGES && !self.is_system() {
+            return self.overrun(say!(
                 "This line sends more than {most} messages; perhaps each one triggers several more.",
                 most = MOST_MESSAGES
             ));
@@ -49,14 +49,20 @@ impl Player<'_> {
         Ok(is_too_far)
     }
 
-    pub(super) fn check_work(&self) -> Attempt {
-        match self.run.checks().script() {
-            Some(script) if script.work() - self.past.earlier_work > MOST_WORK => not_played(
-                say!("The script has used up the work of one sequence; look for a long loop in a handler.")
-                    .to_owned(),
-            ),
-            _ => Ok(()),
+    pub(super) fn check_work(&mut self) -> Attempt {
+        let work = self.run.checks().script().map_or(0, |script| script.work() - self.past.earlier_work);
+        if work <= MOST_WORK || self.is_system() {
+            return Ok(());
         }
+        self.overrun(
+            say!("The script has used up the work of one sequence; look for a long loop in a handler.")
+                .to_owned(),
+        )
+    }
+
+    /// The script of a built-in system always ends, so it needs no limits besides those of every sequence.
+    pub(super) fn is_system(&self) -> bool {
+        self.plan.code.as_ref().is_some_and(|code| code.is_system)
     }
 
     pub(super) fn has_ordered_channels(&self) -> bool {

@@ -92,12 +92,20 @@ impl Player<'_> {
         found.filter(|(at, _)| *at == index).map(|(_, operation)| operation)
     }
 
+    /// The writes in a server's log, in their order, if the system has a log.
+    pub(super) fn logged_writes(&self, server: NodeId) -> Option<Vec<Operation>> {
+        if self.plan.facts.consensus.is_none() {
+            return self.run.checks().script()?.writes(server);
+        }
+        let log = self.operations_from(server, 1).into_iter().map(|(_, operation)| operation);
+        Some(log.filter(|operation| !operation.is_read()).collect())
+    }
+
     /// What a server holds, as writes: those of its log in their order, or its replica's values. One that is down has
     /// those that it would restart with.
     pub(super) fn contents(&self, server: NodeId) -> Attempt<Vec<Operation>> {
-        if self.plan.facts.consensus.is_some() {
-            let log = self.operations_from(server, 1).into_iter().map(|(_, operation)| operation);
-            return Ok(log.filter(|operation| !operation.is_read()).collect());
+        if let Some(log) = self.logged_writes(server) {
+            return Ok(log);
         }
         let replicas = if self.run.status(server) == Status::Crashed {
             let mut fork = self.fork();

@@ -15,6 +15,8 @@ use crate::sequence::line::{Arguments, Nodes, Wanted, Written};
 
 /// The longest time that all `wait` lines take together.
 const LONGEST_WAIT: SimDuration = SimDuration::from_secs(120);
+/// The furthest that a clock is behind or ahead.
+const MOST_SKEW: SimDuration = SimDuration::from_secs(24 * 3_600);
 
 /// Why a line does not have a form, at the word where reading has stopped.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -85,6 +87,10 @@ impl Reader {
                 it.index = words.take(|word| word.parse().ok().filter(|it| *it > 0)).ok_or_else(miss)?;
             }
             Part::Time => it.time = self.time(words)?,
+            Part::ClockOffset => {
+                it.clock_offset = clock_offset(words)?;
+                it.words.push((it.clock_offset / 1_000_000).to_string());
+            }
             Part::Sides => it.links = self.cut(words)?,
             Part::To => _ = words.eat("to"),
             Part::Role => it.words.push(
@@ -209,12 +215,8 @@ impl Reader {
     }
 
     fn time(&self, words: &mut Words<'_>) -> Match<SimDuration> {
-        let written =
-            words.rest().concat().to_ascii_lowercase().replace("seconds", "s").replace("second", "s");
-        // A comma is no decimal point, and must not turn 1,5s into 15s.
-        let has_one_number = !words.rest().iter().skip(1).any(|word| word.starts_with(char::is_numeric));
-        let time = written.parse().ok().filter(|time| has_one_number && *time > SimDuration::ZERO);
-        let time = time.ok_or(Miss::Part(Part::Time))?;
+        let time =
+            duration(words.rest()).filter(|time| *time > SimDuration::ZERO).ok_or(Miss::Part(Part::Time))?;
         while words.take(Some).is_some() {}
         if self.waited + time > LONGEST_WAIT {
             return Err(Miss::Problem(say!(
@@ -271,6 +273,30 @@ pub(super) fn keyword(form: &Form) -> &'static str {
     let phrases =
         form.parts.iter().filter_map(|part| if let Part::Phrase(it) = part { Some(usual(it)) } else { None });
     phrases.rev().find(|phrase| *phrase != "at").unwrap_or_default()
+}
+
+/// `1.5s` or `2 seconds`.
+fn duration(words: &[&str]) -> Option<SimDuration> {
+    // A comma is no decimal point, and must not turn 1,5s into 15s.
+    let has_one_number = !words.iter().skip(1).any(|word| word.starts_with(char::is_numeric));
+    let written = words.concat().to_ascii_lowercase().replace("seconds", "s").replace("second", "s");
+    written.parse().ok().filter(|_| has_one_number)
+}
+
+/// `5s behind`, as the nanoseconds by which a clock is ahead.
+fn clock_offset(words: &mut Words<'_>) -> Match<i64> {
+    if words.eat("right") {
+        return Ok(0);
+    }
+    let is_direction = |word: &&str| ["behind", "ahead"].iter().any(|it| word.eq_ignore_ascii_case(it));
+    let length = words.rest().iter().position(is_direction).ok_or(Miss::Part(Part::ClockOffset))?;
+    let time = duration(&words.rest()[..length]).ok_or(Miss::Part(Part::ClockOffset))?;
+    if time > MOST_SKEW {
+        return Err(Miss::Problem(say!("a clock is at most a day behind or ahead").to_owned()));
+    }
+    let sign = if words.rest()[length].eq_ignore_ascii_case("ahead") { 1 } else { -1 };
+    words.position += length + 1;
+    Ok(sign * time.0.cast_signed())
 }
 
 /// The key in `x=7`, if one comes next. `None` if that is no name.

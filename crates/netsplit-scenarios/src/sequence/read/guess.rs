@@ -162,7 +162,7 @@ impl<'a> Guess<'a> {
             Part::Time => line.time(),
             Part::Sides => self.sides(),
             Part::Sender => self.others.last().map(|id| glossary.names.node(*id)),
-            Part::OwnServer | Part::OwnWord | Part::OwnWords => None,
+            Part::OwnServer | Part::OwnWord | Part::OwnWords | Part::ClockOffset => None,
             Part::Carried => self.named(Part::Message).or_else(|| line.new_value(self.cue.start)),
             Part::Timer | Part::Message | Part::Order | Part::Property | Part::Field | Part::Role => {
                 let names = self.reader.choices(part).into_iter().map(|(name, _)| name);

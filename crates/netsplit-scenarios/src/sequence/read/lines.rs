@@ -1,10 +1,10 @@
 //! Finds the form of a line, or else words the mistake of the forms that have read furthest.
 
-use netsplit_sim::extension::sequence::MOST_CALLS;
 use netsplit_words::say;
 
 use super::Reader;
 use super::blanks::{Filled, Miss, keyword};
+use super::names::is_name;
 use super::words::{Read, Words};
 use crate::registry::presets;
 use crate::sequence::Mistake;
@@ -50,13 +50,9 @@ impl Reader {
             arguments.operation = self.glossary.operation(request);
         }
         if let Some(own) = arguments.own.filter(|own| !own.is_expectation) {
-            let call = [std::slice::from_ref(&own.name), &arguments.words].concat().join(" ");
-            arguments.choice = self.number_of_call(call).ok_or_else(|| {
-                words.mistake(&say!(
-                    "a sequence has at most {most} different actions; shorten it",
-                    most = MOST_CALLS
-                ))
-            })?;
+            self.check_arguments(own, &arguments).map_err(|problem| words.mistake(&problem))?;
+            arguments.choice =
+                self.number_of_call([std::slice::from_ref(&own.name), &arguments.words].concat().join(" "));
         }
         self.warnings.extend(self.doubt(&arguments).map(|doubt| (words.number, doubt)));
         self.waited = self.waited + arguments.time;
@@ -70,12 +66,27 @@ impl Reader {
         })
     }
 
-    fn number_of_call(&mut self, call: String) -> Option<u16> {
+    pub(super) fn number_of_call(&mut self, call: String) -> u16 {
         let number = self.calls.iter().position(|known| *known == call).unwrap_or(self.calls.len());
-        if number == self.calls.len() && number < MOST_CALLS {
+        if number == self.calls.len() {
             self.calls.push(call);
         }
-        (number < MOST_CALLS).then_some(number as u16)
+        number as u16
+    }
+
+    /// A line whose `#` touches a word, as it is meant: `S1 writes C#` has a value, and `S1 crashes# why` a comment.
+    pub(super) fn disambiguated<'a>(&self, cut: Words<'a>) -> Words<'a> {
+        let Some(whole) = cut.uncut() else { return cut };
+        let ends_in_value = |form: &Form| {
+            let mut words = cut.clone();
+            words.eat(DENIAL);
+            form.parts.last().is_some_and(|part| part.is_value())
+                && self.parts(form, &mut words).is_ok()
+                && words.peek().is_none()
+        };
+        let is_comment =
+            self.form_of(&whole).is_err() && self.form_of(&cut).is_ok_and(|(form, _)| !ends_in_value(form));
+        if is_comment { cut } else { whole }
     }
 
     /// The first form that reads the whole line.
@@ -140,6 +151,7 @@ impl Reader {
                 Needs::Timers => !facts.timers.is_empty(),
                 Needs::Deletes => self.facts.has_deletes(),
                 Needs::Orders => !self.about.orders.is_empty(),
+                Needs::Clocks(clocks) => facts.clocks == clocks,
                 Needs::PlainLogs => self.unmet_assumption.is_none(),
                 Needs::Nothing => true,
             }
@@ -149,6 +161,7 @@ impl Reader {
     fn unmet(&self, form: &Form, protocol: Option<&str>) -> Option<String> {
         let (system, phrase) = (self.textbook.name, keyword(form));
         Some(match form.needs {
+            Needs::Clocks(_) => return None,
             _ if self.facts.sequences().script.is_some() && !self.has_form(form, protocol) => {
                 self.with_own_lines(say!("this script has no such line"), form.kind.is_inquiry())
             }
@@ -187,6 +200,9 @@ impl Reader {
         if let Some(problem) = misses.problem() {
             return correction.into_iter().fold(line.mistake(problem), Mistake::offering);
         }
+        if let Some(problem) = correction.is_none().then(|| self.unknown_server(line, misses)).flatten() {
+            return line.mistake(&problem);
+        }
         let mut words = line.clone();
         words.eat(DENIAL);
         let is_at_start = words.position == misses.position;
@@ -211,6 +227,26 @@ impl Reader {
         };
         let choices = self.choices_after(misses);
         words.expected_offering(&what, &Vec::from_iter(choices.iter().map(String::as_str)), correction)
+    }
+
+    /// The problem of a line that would be right with a server in place of a name.
+    fn unknown_server(&self, line: &Words<'_>, misses: &Misses) -> Option<String> {
+        let mut words = line.clone();
+        words.position = misses.position;
+        let name = words.peek().filter(|word| is_name(word) && self.node(word).is_none())?;
+        // A side of a cut may be meant as a client, which its own problem says.
+        let is_explained = misses.reasons.iter().any(|miss| matches!(miss, Miss::Expected(..)));
+        let servers = &self.glossary.names.servers;
+        let fits = |server: &String| {
+            words.with_next(server).is_some_and(|text| self.form_of(&Words::new(line.number, &text)).is_ok())
+        };
+        (!is_explained && servers.iter().any(fits)).then(|| {
+            say!(
+                "there is no server “{name}”; the first line names {servers}",
+                name,
+                servers = servers.join(", ")
+            )
+        })
     }
 
     /// All that could come where reading has stopped.
@@ -241,10 +277,6 @@ impl Reader {
                 && (self.facts.sequences().script.is_some() || words.find(&self.parameters()).is_some())
         {
             say!("“set” and “flaw” apply to the whole sequence; move this line below the first")
-        } else if self.servers(&mut words).is_ok() && words.eat("clock") {
-            say!(
-                "a sequence has no “clock” line; save it with `export --format scenario`, and set the clock there"
-            )
         } else if let ([only], Some("S1" | "S2" | "S3")) = (&self.glossary.names.servers[..], line.peek())
             && !only.ends_with(char::is_numeric)
         {
@@ -283,6 +315,7 @@ fn description(miss: &Miss) -> String {
         Miss::Part(Part::Value | Part::Values) => say!("a value that an earlier line writes"),
         Miss::Part(Part::Index) => say!("an index, from 1"),
         Miss::Part(Part::Time) => say!("a time with its unit, such as 1.5s or 300ms"),
+        Miss::Part(Part::ClockOffset) => say!("how wrong the clock is, such as “5s behind” or “300ms ahead”"),
         Miss::Part(Part::Timer) => say!("a timer"),
         Miss::Part(Part::Message) => say!("a kind of message"),
         Miss::Part(Part::Field) => say!("a field"),

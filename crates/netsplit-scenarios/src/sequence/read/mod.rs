@@ -23,6 +23,7 @@ use std::borrow::Cow;
 use netsplit_parts::{AnyPart, Missing};
 use netsplit_sim::describe::{About, Facts, ParamValue};
 use netsplit_sim::extension::sequence::{MOST_CHARACTERS, MOST_LINES};
+use netsplit_sim::run::Run;
 use netsplit_sim::time::SimDuration;
 use netsplit_words::{in_english, say};
 
@@ -124,11 +125,14 @@ pub(super) fn read(text: &str) -> Read<(Plan, Option<Mistake>)> {
     let (scenario, mut reader) = Reader::new(&system, &rest)?;
     let mistake = rest.into_iter().try_for_each(|words| reader.add(words)).err();
     let of_code = system.code.as_ref().map(Code::warnings).unwrap_or_default().into_iter();
+    let is_uncut = |number| reader.lines.iter().any(|line| line.is_uncut_line(number));
     let of_lines = words::lines(lines).filter_map(|words| Some((words.number, words.warning()?)));
+    let of_lines = of_lines.filter(|(number, _)| !is_uncut(*number));
     let mut warnings = Vec::from_iter(of_code.map(|it| (system.first_line, it)).chain(of_lines));
     warnings.append(&mut reader.warnings);
     tiny_sort::stable::sort_by_key(&mut warnings, |(line, _)| *line);
     let plan = Plan {
+        remedy: reader.remedy(),
         text: text.to_string(),
         scenario,
         facts: *reader.facts.sequences(),
@@ -168,6 +172,7 @@ fn read_system(text: &str, code: Option<Code>, end: usize) -> Read<(System, Vec<
     }
     let mut rest = rest.collect();
     system.take_table(&mut rest)?;
+    system.choose_clocks(&rest);
     // A `show` line may name clients, which are known only with the other lines.
     rest.splice(..0, shows);
     Ok((system, rest))
@@ -195,6 +200,10 @@ struct Reader {
     textbook: &'static Textbook,
     about: &'static About,
     facts: Facts,
+    /// The run before the first line.
+    run: Box<dyn Run>,
+    /// Whether it plays the script of a built-in system.
+    is_system: bool,
     glossary: Glossary,
     waited: SimDuration,
     /// Why questions about logs have no answer with these settings.
@@ -224,6 +233,8 @@ impl Reader {
             all_forms: forms::all(run.facts().sequences().script),
             calls: Vec::new(),
             warnings: Vec::new(),
+            is_system: system.code.as_ref().is_some_and(|code| code.is_system),
+            run,
         };
         solved.iter().try_for_each(|solved| reader.begin_with(solved))?;
         Ok((scenario, reader))
@@ -244,7 +255,7 @@ impl Reader {
                 words.mistake(&say!("a sequence plays at most {most} lines; shorten it", most = MOST_LINES))
             );
         }
-        let line = self.line(&words)?;
+        let line = self.line(&self.disambiguated(words))?;
         self.lines.push(line);
         Ok(())
     }

@@ -61,7 +61,8 @@ impl Glossary {
     /// Looks ahead for the clients, because a wall may name one before its first request.
     pub(super) fn new(servers: Vec<String>, lines: &[Words<'_>]) -> Read<Self> {
         let mut names = Names { servers, ..Names::default() };
-        for mut words in lines.iter().filter(|words| words.has("at") && !show::is_setting(words)).cloned() {
+        let uncut = lines.iter().map(|words| words.uncut().unwrap_or_else(|| words.clone()));
+        for mut words in uncut.filter(|words| words.has("at") && !show::is_setting(words)) {
             words.eat(DENIAL);
             let is_new =
                 |name: &&str| position(&names.servers, name).or(position(&names.clients, name)).is_none();

@@ -1,12 +1,13 @@
 //! What to tell an author whose line does not suit a script, or probably does not mean what it says.
 
-use netsplit_sim::describe::sequence_facts::ParameterKind;
+use netsplit_sim::describe::sequence_facts::{OwnLine, ParameterKind, Trial};
 use netsplit_words::say;
 
 use super::Reader;
 use super::lines::DENIAL;
 use super::names::is_name;
 use super::words::Words;
+use crate::sequence::code;
 use crate::sequence::forms::Part;
 use crate::sequence::line::Arguments;
 
@@ -61,6 +62,26 @@ impl Reader {
         let is_own =
             |line: &String| self.form_of(&Words::new(0, line)).is_ok_and(|(form, _)| form.own.is_some());
         lines.into_iter().flatten().find(is_own)
+    }
+
+    /// A built-in system first checks the arguments of an action, so a trial at the start finds those out of range.
+    pub(super) fn check_arguments(&self, action: &OwnLine, line: &Arguments) -> Result<(), String> {
+        let script = self.run.checks().script().filter(|_| self.is_system && !line.words.is_empty());
+        match script.map(|script| script.trial(action, line.server, &line.words)) {
+            Some(Trial::Error(error)) => Err(code::thrown(&error)),
+            _ => Ok(()),
+        }
+    }
+
+    /// Registers the textbook's remedy, if a line may need it. Returns the numbers of both calls.
+    pub(super) fn remedy(&mut self) -> Option<[u16; 2]> {
+        let [action, remedy] = self.textbook.remedy?;
+        // The author may have changed the script.
+        let is_remedy =
+            |own: &OwnLine| own.name == remedy && !own.is_expectation && own.parameters.is_empty();
+        let is_needed = self.calls.iter().any(|call| call == action)
+            && self.facts.sequences().script?.lines.iter().any(is_remedy);
+        is_needed.then(|| [action, remedy].map(|call| self.number_of_call(call.to_owned())))
     }
 
     /// A word that nothing has used makes `expect x is not chosen` hold for ever.

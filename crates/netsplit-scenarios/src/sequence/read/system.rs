@@ -35,6 +35,8 @@ pub(super) struct System {
     pub(super) last_line: usize,
     /// Each with the number of its line.
     settings: Vec<(usize, (&'static str, ParamValue))>,
+    /// The number of each line that sets a constant, with the script as it was before.
+    earlier_codes: Vec<(usize, Code)>,
 }
 
 fn textbook(words: &mut Words<'_>) -> Read<&'static Textbook> {
@@ -87,6 +89,7 @@ impl System {
             first_line: words.number,
             last_line: words.number,
             settings: Vec::new(),
+            earlier_codes: Vec::new(),
         })
     }
 
@@ -171,10 +174,13 @@ impl System {
 
     fn setting(&mut self, words: &mut Words<'_>) -> Read<()> {
         let (protocol, params) = (self.textbook.protocol, self.about.params);
-        if let Some(code) = &mut self.code
-            && constants::set(code, params, words)?
-        {
-            return Ok(());
+        if let Some(code) = &mut self.code {
+            let before = code.clone();
+            if constants::set(code, params, words)? {
+                // Only a built-in system is sure to fail because of a constant, and not of its code.
+                self.earlier_codes.extend(before.is_system.then_some((words.number, before)));
+                return Ok(());
+            }
         }
         let preset = presets::is_shorthand(protocol).then_some(presets::PARAMETER);
         let timeout = presets::has_election_timeout(protocol).then_some(presets::ELECTION_TIMEOUT);
@@ -205,13 +211,49 @@ impl System {
         Ok(())
     }
 
+    /// A preset may take timestamps from the clients' clocks, but an author who sets only servers' clocks means those.
+    pub(super) fn choose_clocks(&mut self, lines: &[Words<'_>]) {
+        let is_server = |words: &Words<'_>| match words.rest() {
+            [owner, clock, ..] if clock.eq_ignore_ascii_case("clock") => {
+                Some(position(&self.servers, owner).is_some())
+            }
+            _ => None,
+        };
+        let owners = Vec::from_iter(lines.iter().filter_map(is_server));
+        let mut scenario = self.record.scenario.clone();
+        self.textbook.configure(&mut scenario, &self.settings_named(|name| name == presets::PARAMETER));
+        let is_on = scenario.params.get(presets::CLIENT_TIMESTAMPS) == Some(&ParamValue::Switch(true));
+        if is_on && !owners.is_empty() && !owners.contains(&false) {
+            // The author's own setting comes later, and wins.
+            self.settings
+                .insert(0, (self.first_line, (presets::CLIENT_TIMESTAMPS, ParamValue::Switch(false))));
+        }
+    }
+
     /// The scenario, and a run of it that describes the protocol with these settings.
     pub(super) fn start(&self) -> Read<(Scenario, Box<dyn Run>)> {
         self.check_replicas()?;
         // The English check decides. It is repeated only to word its problem in the reader's language.
         in_english(|| self.open_with(|_| true)).map_err(|english| {
-            let problem = self.open_with(|_| true).err().unwrap_or(english);
+            let problem = self.open_with(|_| true).err().unwrap_or_else(|| english.clone());
+            let is_about = |name: &str| english.split(' ').next() == Some(name);
+            let replaced = self
+                .textbook
+                .replaced
+                .iter()
+                .find(|(name, _)| is_about(name) && self.line_of(presets::PARAMETER).is_some());
+            if let Some((line, (name, other))) = replaced.and_then(|it| Some((self.line_of(it.0)?, it))) {
+                let problem = say!(
+                    "{name} has no effect with this preset; set a level instead, as in `set {other}=QUORUM`",
+                    name,
+                    other
+                );
+                return Mistake::new(line, problem);
+            }
             match &self.code {
+                Some(code) if code.is_system && sequence_scripts::place_in(&problem).is_some() => {
+                    Mistake::new(self.constant_at_fault(&english), code::thrown(&problem))
+                }
                 Some(code) if self.settings.is_empty() || sequence_scripts::place_in(&problem).is_some() => {
                     code.mistake(&problem, self.last_line)
                 }
@@ -240,15 +282,34 @@ impl System {
         }
     }
 
+    fn settings_named(&self, is_wanted: impl Fn(&str) -> bool) -> Vec<(&'static str, ParamValue)> {
+        self.settings.iter().map(|(_, setting)| setting.clone()).filter(|(name, _)| is_wanted(name)).collect()
+    }
+
+    fn line_of(&self, setting: &str) -> Option<usize> {
+        self.settings.iter().rfind(|(_, (name, _))| *name == setting).map(|(line, _)| *line)
+    }
+
+    /// The last line before which the script has not had this problem. Without one, the servers are at fault.
+    fn constant_at_fault(&self, problem: &str) -> usize {
+        let has_problem = |code: &Code| {
+            let earlier = Self { code: Some(code.clone()), ..self.clone() };
+            in_english(|| earlier.open_with(|_| true)).is_err_and(|other| other == problem)
+        };
+        self.earlier_codes
+            .iter()
+            .rfind(|(_, code)| !has_problem(code))
+            .map_or(self.first_line, |(line, _)| *line)
+    }
+
     /// Opens the system with those of the author's settings whose name is wanted.
     fn open_with(&self, is_wanted: impl Fn(&str) -> bool) -> Result<(Scenario, Box<dyn Run>), String> {
-        let own = self.settings.iter().map(|(_, setting)| setting.clone());
-        let settings = Vec::from_iter(own.filter(|(name, _)| is_wanted(name)));
+        let settings = self.settings_named(is_wanted);
         let mut record = self.record.clone();
         self.textbook.configure(&mut record.scenario, &settings);
         if let Some(code) = &self.code {
             record.scenario.set_param(sequence_scripts::CODE, ParamValue::Name(code.text.clone()));
-            record::mark_as_sequence(&mut record.scenario);
+            record::mark_as_sequence(&mut record.scenario, &self.servers);
         }
         let run =
             open(&record).map_err(|error| error.to_string().trim_start_matches("params: ").to_owned())?;

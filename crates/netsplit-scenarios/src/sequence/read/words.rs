@@ -23,8 +23,8 @@ pub(in crate::sequence) struct Words<'a> {
     pub(in crate::sequence) ends_in_tab: bool,
     /// Whether it begins with a quoted cell of a CSV file, and so is no caption.
     is_csv: bool,
-    /// Its comment, if that touches the word before it.
-    attached_comment: Option<&'a str>,
+    /// The line with its comment and where that begins, if it touches the word before it.
+    attached_comment: Option<(&'a str, usize)>,
     words: Vec<&'a str>,
     /// How many words have been read.
     pub(in crate::sequence) position: usize,
@@ -66,20 +66,36 @@ impl<'a> Words<'a> {
         let line = without_bullet(line);
         let quoted = line.rfind(QUOTES).filter(|_| line.starts_with(QUOTES)).unwrap_or(0);
         let end = line[quoted..].find('#').map_or(line.len(), |comment| quoted + comment);
-        let text = line[..end].trim_end().trim_end_matches(['.', ';']);
-        let words = split(text.trim_end_matches('?'));
         let is_attached = end < line.len() && line[..end].ends_with(char::is_alphanumeric);
-        let attached_comment = is_attached.then(|| &line[end..]);
-        let is_csv = begins_with_quoted_cell(line);
-        Self { number, text, ends_in_tab, is_csv, attached_comment, words, position: 0 }
+        Self {
+            ends_in_tab,
+            is_csv: begins_with_quoted_cell(line),
+            attached_comment: is_attached.then_some((line, end)),
+            ..Self::whole(number, &line[..end])
+        }
     }
 
-    /// In `S1 writes C#, reaching nobody`, the author has probably meant no comment.
+    fn whole(number: usize, line: &'a str) -> Self {
+        let text = line.trim_end().trim_end_matches(['.', ';']);
+        let words = split(text.trim_end_matches('?'));
+        Self { number, text, ends_in_tab: false, is_csv: false, attached_comment: None, words, position: 0 }
+    }
+
+    /// If its comment touches a word, the line in which only a `#` after a space begins one.
+    pub(in crate::sequence) fn uncut(&self) -> Option<Self> {
+        let (line, _) = self.attached_comment?;
+        let mut marks = line.match_indices('#').map(|(place, _)| place);
+        let end = marks.find(|place| line[..*place].ends_with(char::is_whitespace)).unwrap_or(line.len());
+        Some(Self::whole(self.number, &line[..end]))
+    }
+
+    /// In `S1 crashes#2`, the author may have meant no comment.
     pub(in crate::sequence) fn warning(&self) -> Option<String> {
+        let (line, start) = self.attached_comment?;
         Some(say!(
-            "In line {line}, “#” begins a comment, so “{comment}” is ignored. No name or value can contain “#”.",
+            "In line {line}, “#” begins a comment, so “{comment}” is ignored. To mean that, put a space before it.",
             line = self.number,
-            comment = clip(self.attached_comment?)
+            comment = clip(&line[start..])
         ))
     }
 
@@ -222,11 +238,15 @@ impl<'a> Words<'a> {
 
     /// The line with the nearest of these choices in place of its next words.
     pub(in crate::sequence) fn respelled(&self, choices: &[&str]) -> Option<String> {
-        let nearest = self.nearest(choices)?;
-        let replaced = &self.rest()[..nearest.split(' ').count().min(self.rest().len())];
+        self.with_next(self.nearest(choices)?)
+    }
+
+    /// The line with this phrase in place of as many of its next words.
+    pub(in crate::sequence) fn with_next(&self, phrase: &str) -> Option<String> {
+        let replaced = &self.rest()[..phrase.split(' ').count().min(self.rest().len())];
         let (first, last) = (replaced.first()?, replaced.last()?);
         Some(
-            [&self.text[..self.start_of(first)], nearest, &self.text[self.start_of(last) + last.len()..]]
+            [&self.text[..self.start_of(first)], phrase, &self.text[self.start_of(last) + last.len()..]]
                 .concat(),
         )
     }

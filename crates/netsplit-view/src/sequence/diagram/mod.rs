@@ -15,6 +15,7 @@
 
 pub mod area;
 mod bars;
+mod clocks;
 mod cuts;
 pub mod draw;
 mod events;

@@ -1,5 +1,6 @@
 //! The boxes on the servers' lanes. Each comes from comparing a server with what its lane has shown so far.
 
+use netsplit_sim::clock::LocalTime;
 use netsplit_sim::describe::state_facts::{EntryKind, ServerFacts};
 use netsplit_sim::describe::{LogCell, NodeView, Window, shown_key, shown_value};
 use netsplit_sim::history::Operation;
@@ -7,6 +8,7 @@ use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
+use super::clocks;
 use super::story::{Aspect, Cell, Change, Section};
 use crate::sequence::answers;
 use crate::stage::held_values::ValueColours;
@@ -30,6 +32,7 @@ struct Held {
     key: u32,
     values: Vec<i64>,
     version: Option<u64>,
+    timestamp: Option<LocalTime>,
 }
 
 /// What the lane of one server has shown so far.
@@ -230,10 +233,16 @@ pub(super) fn own_value(run: &dyn Run, server: NodeId, key: u32, colours: &Value
 impl Held {
     fn all(run: &dyn Run, server: NodeId, facts: &ServerFacts) -> Vec<Self> {
         let version = |key| facts.versions.iter().find(|(own, _)| *own == key).map(|(_, version)| *version);
+        let timestamp = |key| facts.timestamps.iter().find(|(own, _)| *own == key).map(|(_, time)| *time);
         let replicas = run.replicas().into_iter();
         replicas
             .filter_map(|(key, mut held)| {
-                Some(Self { key, values: held.remove(&server)?, version: version(key) })
+                Some(Self {
+                    key,
+                    values: held.remove(&server)?,
+                    version: version(key),
+                    timestamp: timestamp(key),
+                })
             })
             .collect()
     }
@@ -245,10 +254,11 @@ impl Held {
         };
         // Siblings have no colour, because that of either would suggest a winner.
         let colour = if let [only] = self.values[..] { colours.of(only) } else { None };
+        let order = self.timestamp.filter(|_| !clocks::are_set(run)).map(|time| time.0.max(0).unsigned_abs());
         Cell {
-            subscript: self.version,
+            subscript: self.version.or(order),
             colour: colour.map(|it| VALUE_COLOURS[it]),
-            ..keyed_cell(run, self.key, label)
+            ..keyed_cell(run, self.key, clocks::stamped(run, label, self.timestamp))
         }
     }
 }

@@ -7,8 +7,8 @@ use netsplit_sim::history::{OpRow, Outcome};
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
-use super::servers;
 use super::story::{Aspect, Change, Remark, Section, TextStyle};
+use super::{clocks, servers};
 use crate::sequence::answers;
 
 /// What a message in flight is and carries. It has the name that lines use for it, if it has one.
@@ -24,7 +24,7 @@ pub(super) fn label(run: &dyn Run, sent: &Sent) -> String {
         (None, MessageLabel::No) => "✗".to_owned(),
         (None, MessageLabel::Kind | MessageLabel::Background) => return name.to_owned(),
     };
-    format!("{name} {content}")
+    clocks::stamped(run, format!("{name} {content}"), run.display().message_timestamp(sent.id))
 }
 
 /// The label of the message with which a request has ended.

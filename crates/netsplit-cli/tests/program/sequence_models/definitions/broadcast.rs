@@ -119,7 +119,8 @@ impl History {
         if self.order == Order::Total {
             self.messages[message].predecessors = self.arrivals[SEQUENCER.0].iter().copied().collect();
         }
-        let copies = if self.order == Order::Reliable { hearers.len() } else { 1 };
+        // The ordered broadcasts are reliable broadcasts too, so each hearer relays.
+        let copies = if self.order == Order::BestEffort { 1 } else { hearers.len() };
         for server in self.servers() {
             if hearers.contains(&server) {
                 self.arrive(server, message);
@@ -132,7 +133,7 @@ impl History {
     fn receive(&mut self, random: &mut Random) {
         let (server, message) = self.withheld.swap_remove(random.below(self.withheld.len()));
         self.lines.push(format!("{server} receives {}", word(message)));
-        if self.order == Order::Total && server == SEQUENCER {
+        if self.order == Order::Total && server == SEQUENCER && !self.arrivals[server.0].contains(&message) {
             // What a late message causes arrives only at its sender and its receiver.
             self.spread(message, &[SEQUENCER, self.messages[message].sender]);
         } else {
@@ -226,6 +227,29 @@ fn best_effort_broadcast_delivers_in_the_order_of_arrival() {
 fn reliable_broadcast_delivers_a_relayed_message_once() {
     let histories = checked_histories(Order::Reliable);
     assert_share(&histories, 50, "reliable sequences receive a second copy late", |it| it.has_duplicate);
+}
+
+/// Agreement: what one correct server delivers, all do, although no copy from the sender has reached them.
+#[test]
+fn every_broadcast_but_the_best_effort_reaches_all_servers_by_way_of_one() {
+    on_seeds(2_000, |random| {
+        let size = random.between(3, 6);
+        let orders = [Order::BestEffort, Order::Reliable, Order::Fifo, Order::Causal, Order::Total];
+        let order = random.pick(orders).expect("there are orders");
+        let sender = if order == Order::Total { SEQUENCER } else { ServerId(random.below(size)) };
+        let others = Vec::from_iter((0..size).map(ServerId).filter(|&it| it != sender));
+        let hearer = *random.pick(&others).expect("there are three servers");
+        let mut lines = vec![format!("broadcast {size}"), format!("set order={}", order.name())];
+        lines.extend(others.iter().filter(|&&it| it != hearer).map(|it| format!("cut {sender} | {it}")));
+        let words = Vec::from_iter((0..random.between(1, 4)).map(word));
+        lines.extend(words.iter().map(|word| format!("{sender} broadcasts {word}")));
+        for server in others {
+            let is_reached = order != Order::BestEffort || server == hearer;
+            let delivered = if is_reached { words.join(" ") } else { "nothing".to_owned() };
+            lines.push(format!("expect {server} has {delivered}"));
+        }
+        Run::new(&lines);
+    });
 }
 
 #[test]

@@ -152,3 +152,34 @@ fn a_promotion_can_lose_an_acknowledged_write_of_an_asynchronous_leader() {
     assert_share(&fates, 10, "asynchronous sequences lose a write", |it| it.acknowledged_but_missing > 0);
     assert_share(&fates, 10, "asynchronous sequences lose none", |it| it.missing == 0);
 }
+
+/// A follower has a prefix of its leader's log, and a failover loses exactly the writes beyond the new leader's prefix.
+#[test]
+fn a_failover_loses_the_writes_that_the_new_leader_lacks_and_none_that_is_overwritten() {
+    let counts = on_seeds(2_000, |random| {
+        let values = Vec::from_iter((0..random.between(1, 6)).map(|number| format!("v{number}")));
+        let kept = random.between(0, values.len());
+        let mut lines = vec!["leader-follower 2".to_owned()];
+        for (place, value) in values.iter().enumerate() {
+            // A write that arrives behind a gap is held back.
+            let is_heard = place < kept || place > kept && random.chance(50);
+            let ending = if is_heard { "" } else { ", reaching nobody" };
+            lines.push(format!("S1 writes k{}={value}{ending}", random.below(2)));
+        }
+        let prefix = if kept == 0 { "nothing".to_owned() } else { values[..kept].join(" ") };
+        lines.extend([format!("expect S1 has {}", values.join(" ")), format!("expect S2 has {prefix}")]);
+        lines.extend(values.iter().map(|value| format!("expect {value} is not lost")));
+        lines.extend([
+            "S2 is promoted".to_owned(),
+            "S1 follows S2".to_owned(),
+            format!("expect S1 has {prefix}"),
+        ]);
+        let fate =
+            |(place, value)| format!("expect {value} is {}lost", if place < kept { "not " } else { "" });
+        lines.extend(values.iter().enumerate().map(fate));
+        Run::new(&lines);
+        (kept, values.len())
+    });
+    assert_share(&counts, 30, "failovers lose a write", |(kept, all)| kept < all);
+    assert_share(&counts, 15, "failovers keep an overwritten write", |(kept, _)| *kept > 2);
+}
