@@ -123,8 +123,8 @@ fn link_and_exception(start: &str) -> [LinkModel; 2] {
 fn an_exception_inherits_the_settings_of_all_links() {
     for start in ["", r#""schema": 2,"#] {
         let [link, exception] = link_and_exception(start);
-        assert_ne!(exception.loss, link.loss);
-        assert_eq!(LinkModel { loss: link.loss, ..exception }, link);
+        assert_ne!(exception.loss_ppm, link.loss_ppm);
+        assert_eq!(LinkModel { loss_ppm: link.loss_ppm, ..exception }, link);
     }
 }
 
