@@ -61,6 +61,8 @@ pub enum Doubt {
     UncheckedReads,
     /// A file's times and the order of its lines give different verdicts.
     TwoOrders,
+    /// A file's verdict depends on what its reads of nil mean.
+    AmbiguousNil,
     /// The claim would be violated if the requests that are stuck failed.
     StillWaiting,
     /// No request has met a fault that lasts, or any of those that have ended.
@@ -204,6 +206,7 @@ impl Doubt {
             Self::NoReadAfterUpdate => say!("no read has followed a write"),
             Self::UncheckedReads => say!("no read after a write has a known result"),
             Self::TwoOrders => say!("the times and the order of the lines disagree"),
+            Self::AmbiguousNil => say!("the verdict depends on what nil means"),
             Self::StillWaiting => say!("requests were still waiting at the end, and may yet fail"),
             Self::UntestedFault => say!("a fault has met no request"),
             Self::Unobserved => say!(

@@ -125,6 +125,11 @@ pub fn counts(history: &History) -> (usize, usize) {
 /// One step of a proof as a sentence.
 pub fn reason(names: &dyn Names, history: &History, reason: &Reason) -> String {
     match reason {
+        Reason::NobodyWrote { read } if let Some(write) = failed_write_seen_by(history, *read) => say!(
+            "{read}, though {write} is marked as failed",
+            read = answered(names, history, *read),
+            write = operation(names, history, write)
+        ),
         Reason::NobodyWrote { read } => {
             let several = saw_several(history, *read);
             let read = answered(names, history, *read);
@@ -161,6 +166,20 @@ pub fn reason(names: &dyn Names, history: &History, reason: &Reason) -> String {
             }
         }
     }
+}
+
+/// A failed write or compare-and-set whose value a read has returned, alone or as a sibling.
+pub fn failed_write_seen_by(history: &History, read: Row) -> Option<Row> {
+    let operations = history.operations();
+    let Some((end, Outcome::Ok(Some(seen)))) = &operations.get(read)?.returned else { return None };
+    let sibling = saw_several(history, read).flatten().map(Value::Number);
+    let seen = sibling.as_ref().unwrap_or(seen);
+    operations.iter().rposition(|it| {
+        it.key == operations[read].key
+            && it.called <= *end
+            && matches!(it.returned, Some((_, Outcome::Fail)))
+            && matches!(&it.request, Request::Write(new) | Request::Cas { new, .. } if new == seen)
+    })
 }
 
 /// `Some` if a read returned several values. The inner option is the first of them that was never written.

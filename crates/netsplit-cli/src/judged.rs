@@ -47,8 +47,8 @@ impl<'a> CheckedClaim<'a> {
             None => Arc::clone(&case.account.history),
         };
         let mut verdict = search(case, claim, &history, budget);
-        let mut conclusion =
-            case.alternatives.conclusion(Judgement::of_claim(claim, &history, &case.sessions, &verdict));
+        let judgement = Judgement::of_claim(claim, &history, &case.sessions, &verdict);
+        let mut conclusion = case.alternatives.conclusion(judgement, &history, &verdict);
         for check in case.alternatives.cross_checks(claim, &history, &verdict) {
             conclusion.add(&check, &search(case, check.claim, &check.history, budget));
         }

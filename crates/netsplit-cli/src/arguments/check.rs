@@ -25,7 +25,7 @@ pub struct CheckArguments {
     /// Consistency models to check, comma-separated, or all; defaults to linearizable (regular for --model siblings)
     #[arg(long, value_name = "CLAIMS", value_delimiter = ',', value_parser = claims())]
     pub consistency: Vec<String>,
-    /// What a read of nil in a file means: an unknown result (the default), or that there was no value
+    /// What a read of nil in a file means: an unknown result, or that there was no value; by default, both must pass
     #[arg(long, value_name = "MEANING", value_parser = nil())]
     pub nil: Option<Nil>,
     /// What orders a file's rows; by default, lines and times that disagree must give the same verdict
@@ -115,4 +115,5 @@ Examples:
   netsplit export raft/minority-leader --format edn | netsplit check -
 
 Exit codes: 0 no violation, 1 violation, 2 not a history or bad usage, 3 unknown because no read could
-be checked, times and lines disagree, the search exceeded its step budget, or the run did not finish.";
+be checked, the verdict depends on --nil or --order, the search exceeded its step budget, the run did not
+finish, or it ignored a setting.";

@@ -194,7 +194,7 @@ fn the_story_of_a_history_has_its_operations_and_the_proof() {
     let script = r#"fn start() {}
         fn on_request(r) { if r.op == "write" { this[`${r.key}`] = r.value; refuse(r); } else { reply(r, this[`${r.key}`]); } }"#;
     let called = netsplit(&["find", &file_with("refused-write.rhai", script)]);
-    for part in ["is refused by", "which no client had written"] {
+    for part in ["is refused by", "is marked as failed"] {
         assert!(called.out.contains(part), "{part}: {called:?}");
     }
 }

@@ -45,8 +45,29 @@ fn reads_of_nil_are_counted_and_are_no_evidence() {
         check(&in_turn(operations), "", 3, &["1 read returned nil", "has a known result", "--nil empty"]);
         check(&in_turn(operations), "--nil empty", 1, &["returned nothing"]);
     }
-    check(&in_turn("write 3; read 3; read nil; read nil"), "--json", 0, &["\"unchecked\":2", "--nil empty"]);
+    check(&in_turn("write 3; read 3; read nil; read nil"), "--json", 3, &["\"unchecked\":2", "--nil empty"]);
     assert!(!check(&in_turn("read nil; write 3; read 3"), "", 0, &[]).contains("--nil"));
+}
+
+#[test]
+fn no_pass_depends_on_what_nil_means() {
+    let history = in_turn("write 1; read 1; read nil");
+    assert!(!check(&history, "", 3, &["? unknown: the verdict depends on what nil means"]).contains('✓'));
+    check(&history, "--nil empty", 1, &[]);
+    check(&history, "--nil unknown", 0, &[]);
+}
+
+#[test]
+fn a_failed_write_that_was_read_is_named() {
+    for (write, name) in [("write 7", "write of 7"), ("cas [1 7]", "from 1 to 7")] {
+        let history =
+            format!("{}1 :invoke :{write}\n1 :fail :{write}\n{}", in_turn("write 1"), in_turn("read 7"));
+        for claim in ["linearizable", "regular", "sequential", "causal"] {
+            let parts = [name, "is marked as failed", "If it timed out, record it as :info."];
+            check(&history, &format!("--consistency {claim}"), 1, &parts);
+        }
+    }
+    assert!(!check(&in_turn("write 1; read 7"), "", 1, &["no client had written"]).contains(":info"));
 }
 
 #[test]
@@ -77,7 +98,8 @@ fn times_that_give_no_order_are_reported() {
     check(&two_logs(5, map).replace(":time 4", ":time 0"), "", 3, &["is not a history (line 6"]);
     check(&in_turn("write 1; read 1"), "--order times", 2, &["has no :time"]);
     let at_once = two_logs(6, |process, kind, f, value, _| map(process, kind, f, value, 0));
-    check(&at_once, "", 0, &["equal times", "--order lines"]);
+    check(&at_once, "", 3, &["equal times", "--order lines"]);
+    check(&at_once, "--order times", 0, &[]);
     check(&at_once, "--order lines", 1, &[]);
 }
 

@@ -8,7 +8,8 @@ use netsplit_checkers::evidence::{Doubt, Judgement};
 use netsplit_checkers::history::{History, Outcome, Request};
 use netsplit_checkers::model::Model;
 use netsplit_checkers::session::Sessions;
-use netsplit_checkers::verdict::{Consistency, Verdict, Witness};
+use netsplit_checkers::verdict::{Consistency, Reason, Verdict, Witness};
+use netsplit_checkers::words::failed_write_seen_by;
 use netsplit_words::say;
 
 use super::bad::BadHistory;
@@ -21,6 +22,8 @@ pub struct Alternatives {
     /// Why the times, which contradict the lines, give no history.
     pub(super) bad_times: Option<BadHistory>,
     pub(super) is_initial_open: bool,
+    /// Whether somebody else has decided which operations count as failed.
+    pub(super) is_of_file: bool,
 }
 
 /// How an alternative differs from the default reading.
@@ -63,8 +66,11 @@ impl Alternatives {
     }
 
     /// The conclusion before any cross-check.
-    pub fn conclusion(&self, judgement: Judgement) -> Conclusion {
-        let Some(problem) = &self.bad_times else { return Conclusion { judgement, hints: Vec::new() } };
+    pub fn conclusion(&self, judgement: Judgement, history: &History, verdict: &Verdict) -> Conclusion {
+        let Some(problem) = &self.bad_times else {
+            let hint = hint_on_failed_write(history, verdict).filter(|_| self.is_of_file);
+            return Conclusion { judgement, hints: Vec::from_iter(hint) };
+        };
         let hint = say!(
             "In the order of its times, the file is not a history ({problem}). To ignore the times, use netsplit check --order lines.",
             problem
@@ -85,6 +91,14 @@ impl Alternatives {
         let initial = witness.and_then(|witness| with_initial(claim, history, witness));
         others.map(|(change, history)| CrossCheck { claim, history, change }).chain(initial).collect()
     }
+}
+
+/// Test clients often record a timeout as a failure.
+fn hint_on_failed_write(history: &History, verdict: &Verdict) -> Option<String> {
+    let Reason::NobodyWrote { read } = verdict.witness()?.reasons.first()? else { return None };
+    failed_write_seen_by(history, *read).map(|_| {
+        say!("A :fail says that the operation had no effect. If it timed out, record it as :info.").to_owned()
+    })
 }
 
 /// Supposes that the objects started with the value that cannot be explained.
@@ -113,16 +127,46 @@ fn with_initial(claim: Consistency, history: &History, witness: &Witness) -> Opt
 impl Conclusion {
     /// Takes the result of a cross-check into account.
     pub fn add(&mut self, check: &CrossCheck, verdict: &Verdict) {
-        let hint = match (&check.change, verdict) {
+        let (hint, doubt) = match (&check.change, verdict) {
             (Change::ByTimes, _) => {
-                return self.compare(Judgement::of_claim(check.claim, &check.history, &Sessions::default(), verdict));
+                return self.compare(Judgement::of_claim(
+                    check.claim,
+                    &check.history,
+                    &Sessions::default(),
+                    verdict,
+                ));
             }
-            (Change::NilIsEmpty, Verdict::Violation(_)) => say!("If nil means that a read found no value, there is a violation: use netsplit check --nil empty.").to_owned(),
-            (Change::ByLines, Verdict::Violation(_)) => say!("If rows with equal times happened in the order of their lines, there is a violation: use netsplit check --order lines.").to_owned(),
-            (Change::Initial(options), Verdict::Ok(_)) => say!("If that value was there from the start, there is no violation: use netsplit check {options}.", options),
-            _ => return,
+            (Change::Initial(options), Verdict::Ok(_)) => {
+                return self.hints.push(say!("If that value was there from the start, there is no violation: use netsplit check {options}.", options));
+            }
+            (Change::Initial(_), _) | (_, Verdict::Ok(_)) => return,
+            (Change::NilIsEmpty, Verdict::Violation(_)) => (
+                say!(
+                    "If nil means that a read found no value, there is a violation. Choose with netsplit check --nil empty or --nil unknown."
+                ),
+                Doubt::AmbiguousNil,
+            ),
+            (Change::NilIsEmpty, Verdict::Unknown(_)) => (
+                say!(
+                    "If nil means that a read found no value, there is no verdict. Choose with netsplit check --nil empty or --nil unknown."
+                ),
+                Doubt::AmbiguousNil,
+            ),
+            (Change::ByLines, Verdict::Violation(_)) => (
+                say!(
+                    "If rows with equal times happened in the order of their lines, there is a violation. Choose with netsplit check --order lines or --order times."
+                ),
+                Doubt::TwoOrders,
+            ),
+            (Change::ByLines, Verdict::Unknown(_)) => (
+                say!(
+                    "If rows with equal times happened in the order of their lines, there is no verdict. Choose with netsplit check --order lines or --order times."
+                ),
+                Doubt::TwoOrders,
+            ),
         };
-        self.hints.push(hint);
+        self.hints.push(hint.to_owned());
+        self.judgement = self.judgement.unless(true, doubt);
     }
 
     /// Withdraws the verdict unless the times give the same.

@@ -21,6 +21,7 @@ pub(super) fn history(rows: &[RawRow], reading: &Reading) -> Result<ParsedHistor
     let mut parsed = in_order(rows, reading.order, nil)?;
     parsed.further_remarks.extend(Remark::on_fields(rows).into_iter().chain(Remark::on_missing_times(rows)));
     parsed.alternatives.is_initial_open = reading.initial.is_none();
+    parsed.alternatives.is_of_file = true;
     if reading.nil.is_none() && parsed.unchecked_reads > 0 {
         parsed.add_alternative(Change::NilIsEmpty, &in_order(rows, reading.order, Nil::Empty)?.imported);
     }

@@ -2,10 +2,10 @@
 
 use super::initial::Initial;
 
-/// How to read a history. The default is how Jepsen reads it.
+/// How to read a history.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Reading {
-    /// What a read of nil means.
+    /// What a read of nil means. Without a choice, a pass must hold for both meanings.
     pub nil: Option<Nil>,
     /// What puts the rows in order. Without a choice, a verdict must hold for both.
     pub order: Option<RowOrder>,

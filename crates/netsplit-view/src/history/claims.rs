@@ -74,7 +74,7 @@ fn broken(what: Consistency, witness: &Witness, time: String) -> String {
             say!("A read at {time} returned a value that had been replaced", time)
         }
         (Consistency::Regular(_), Some(Reason::NobodyWrote { .. })) => {
-            say!("A read at {time} returned a value that was never written", time)
+            say!("A read at {time} returned a value that no accepted write stored", time)
         }
         _ => say!("{not} since {time}", not = not(what), time),
     }

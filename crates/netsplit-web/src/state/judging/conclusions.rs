@@ -43,7 +43,7 @@ impl Conclusions {
             return claim.advance();
         }
         let judgement = Judgement::of_claim(what, history, &Sessions::default(), verdict);
-        let conclusion = self.alternatives.conclusion(judgement);
+        let conclusion = self.alternatives.conclusion(judgement, history, verdict);
         let checks = self.alternatives.cross_checks(what, history, verdict);
         self.claims.push(Claim { what, conclusion, checks, search: None });
     }
