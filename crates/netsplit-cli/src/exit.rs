@@ -7,6 +7,8 @@ use std::process::ExitCode;
 use netsplit_checkers::evidence::Judgement;
 use netsplit_formats::ExportError;
 use netsplit_formats::trace::TraceError;
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::warnings;
 use netsplit_sim::run::Stopped;
 
 /// The exit status of a command. The numbers are part of the public interface.
@@ -18,7 +20,7 @@ pub enum Exit {
     Violated = 1,
     /// The arguments or the input are invalid.
     BadUsage = 2,
-    /// The run did not finish or did not meet its expectations, or a search reached no verdict.
+    /// The run did not finish or did not meet its expectations, or ignored a setting, or a search reached no verdict.
     NotAsExpected = 3,
     /// A replay differs from the recorded run.
     Differs = 4,
@@ -41,6 +43,11 @@ impl Exit {
             (Self::Fine, other) => other,
             (this, _) => this,
         }
+    }
+
+    /// No verdict is a success if its run has ignored a setting. Opening the run has named that setting.
+    pub(crate) fn of_settings(record: &RunRecord) -> Self {
+        Self::of_run(false, warnings::ignored(record).is_empty())
     }
 
     /// The exit status for a run. A violation takes precedence.

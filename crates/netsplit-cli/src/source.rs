@@ -37,7 +37,24 @@ pub(crate) fn open(what: &str, set: &SetArguments, err: &mut dyn Write) -> Resul
 
 /// Like `open`, for a command that measures time or tries other runs.
 pub(crate) fn open_timed(what: &str, set: &SetArguments, err: &mut dyn Write) -> Result<Opened> {
-    let opened = open(what, set, err)?;
+    timed(open(what, set, err)?, err)
+}
+
+/// Like `open_timed`, for a verdict on a design. That would mislead if a file set a parameter in vain.
+pub(crate) fn open_design(what: &str, set: &SetArguments, err: &mut dyn Write) -> Result<Opened> {
+    let file = text(what, limits::DOCUMENT_BYTES)?;
+    let opened = timed(open_read(what, file.clone(), set, err)?, err)?;
+    match file {
+        Some((name, text)) if !warnings::ignored_in_file(&text, &opened.record.scenario).is_empty() => {
+            bail!(
+                "{name} has a setting without effect, which a verdict would ignore; remove it, or set what it needs"
+            )
+        }
+        _ => Ok(opened),
+    }
+}
+
+fn timed(opened: Opened, err: &mut dyn Write) -> Result<Opened> {
     if opened.record.scenario.extension().sequence.is_some() {
         bail!("a sequence is one run, and its time is artificial; pass it to run, check, export or picture");
     }
@@ -79,8 +96,11 @@ fn open_read(
     // Only now, since `--set` may be the remedy that a warning names.
     let file = file.filter(|(_, text)| !matches!(Content::of(text), Content::Map | Content::Trace));
     let mut doubts = file.map_or_else(Vec::new, |(_, text)| warnings::of_file(&text, &opened.record));
-    // This one is about the model, so it also holds for a link or a trace.
-    doubts.extend(warnings::of_partial_cut(&opened.record).filter(|warning| !doubts.contains(warning)));
+    // These are about the model, so they also hold for a link or a trace.
+    let mut of_model = warnings::ignored(&opened.record);
+    of_model.extend(warnings::of_partial_cut(&opened.record));
+    of_model.retain(|warning| !doubts.contains(warning));
+    doubts.extend(of_model);
     diagnostics::remarks(&doubts, err)?;
     Ok(opened)
 }

@@ -1,11 +1,12 @@
 //! `--set`, which every command has that takes a scenario.
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, bail};
 use clap::Args;
 use netsplit_explore::study::Variable;
 use netsplit_scenarios::link::Opened;
 use netsplit_scenarios::open::{check, open};
 use netsplit_scenarios::registry::{self, presets};
+use netsplit_scenarios::warnings;
 
 /// Changes to a scenario's parameters.
 #[derive(Args, Debug, Default)]
@@ -13,6 +14,9 @@ pub struct SetArguments {
     /// Set a parameter of the protocol, a preset (preset=etcd-3.6), or any variable of `sweep --vary`; may be repeated
     #[arg(long, value_name = "NAME=VALUE", value_parser = setting)]
     pub set: Vec<(String, String)>,
+    /// Whether a sweep goes on to vary the scenario, which may give a setting its effect.
+    #[arg(skip)]
+    pub is_varied: bool,
 }
 
 fn setting(text: &str) -> Result<(String, String), &'static str> {
@@ -66,7 +70,11 @@ impl SetArguments {
                 opened.position = opened.position.by_time();
             }
         }
-        check(record).context("--set")
+        check(record).context("--set")?;
+        match warnings::without_effect(&self.names(), &record.scenario).first() {
+            Some(sentence) if !self.is_varied => bail!("--set: {sentence} Set that too, or leave it out"),
+            _ => Ok(()),
+        }
     }
 }
 

@@ -26,15 +26,16 @@ pub(super) fn check(arguments: &CheckArguments, out: &mut dyn Write, err: &mut d
     {
         return transcript::check(arguments, &draft, out);
     }
-    let (sequence, ended_early) = match &input {
+    let (sequence, of_input) = match &input {
         ResolvedInput::Run(opened) => {
-            (opened.record.scenario.extension().sequence, note_early_end(&opened.record, err)?)
+            let exit = Exit::of_run(false, !note_early_end(&opened.record, err)?);
+            (opened.record.scenario.extension().sequence, exit.with(Exit::of_settings(&opened.record)))
         }
-        ResolvedInput::History { .. } => (None, false),
+        ResolvedInput::History { .. } => (None, Exit::Fine),
     };
     let names = sequence.map(|sequence| sequence.names);
     let exit = notation::with(names.as_ref(), || judge(arguments, input, out, err))?;
-    Ok(exit.with(Exit::of_run(false, !ended_early)))
+    Ok(exit.with(of_input))
 }
 
 fn judge(

@@ -26,7 +26,7 @@ use crate::{diagnostics, report, source, story};
 const SLICE: u32 = 2_000;
 
 pub(super) fn find(arguments: &FindArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
-    let mut opened = source::open_timed(&arguments.what, &arguments.set, err)?;
+    let mut opened = source::open_design(&arguments.what, &arguments.set, err)?;
     opened.record.scenario.flaws.extend(arguments.flaw.iter().cloned());
     // The expectations were about other runs.
     opened.record.forget_claims();

@@ -112,7 +112,8 @@ fn once(arguments: &RunArguments, out: &mut dyn Write, err: &mut dyn Write) -> R
     }
     Ok(match departure {
         Some(_) => Exit::Differs,
-        None => Exit::of_run(!run.violations().is_empty(), holds && checked.iter().all(Checked::is_met)),
+        None => Exit::of_run(!run.violations().is_empty(), holds && checked.iter().all(Checked::is_met))
+            .with(Exit::of_settings(&opened.record)),
     })
 }
 

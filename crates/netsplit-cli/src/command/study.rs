@@ -11,14 +11,13 @@ use netsplit_scenarios::measure::Measure;
 use netsplit_scenarios::measure::grid::{Cell, Grid};
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::registry::presets;
+use netsplit_scenarios::warnings;
 use netsplit_view::metrics::study::{crossing, words};
 
 use super::sweep::form_of;
 use crate::arguments::SweepArguments;
-use crate::driver;
 use crate::exit::Exit;
-use crate::files;
-use crate::study_report;
+use crate::{diagnostics, driver, files, study_report};
 
 pub(super) fn run(
     record: &RunRecord,
@@ -55,7 +54,20 @@ pub(super) fn run(
         sentences.iter().try_for_each(|sentence| writeln!(out, "{sentence}"))?;
     }
     let is_finished = results.points.iter().all(|point| point.stopped().is_none());
-    Ok(Exit::of_run(results.points.iter().any(PointResults::has_violation), is_finished))
+    let ignored = ignored(&plan, results.points.len());
+    // Those of the scenario itself were named when it was opened.
+    if ignored != warnings::ignored(record) {
+        diagnostics::remarks(&ignored, err)?;
+    }
+    let is_violated = results.points.iter().any(PointResults::has_violation);
+    Ok(Exit::of_run(is_violated, is_finished && ignored.is_empty()))
+}
+
+/// The ignored settings of the first point that has any. An invalid point reports itself in the table.
+fn ignored(plan: &Plan, points: usize) -> Vec<String> {
+    let batch = plan.batch();
+    let tasks = (0..points as u64).filter_map(|point| batch.task(point).ok());
+    tasks.map(|task| warnings::ignored(&task.record)).find(|all| !all.is_empty()).unwrap_or_default()
 }
 
 fn plan(record: &RunRecord, arguments: &SweepArguments) -> Result<Plan> {

@@ -13,7 +13,7 @@ use netsplit_scenarios::measure::Measure;
 use netsplit_sim::time::SimTime;
 
 use super::study;
-use crate::arguments::{SweepArguments, SweepCommand};
+use crate::arguments::{SetArguments, SweepArguments, SweepCommand};
 use crate::driver::drive;
 use crate::exit::Exit;
 use crate::files;
@@ -34,7 +34,8 @@ pub(super) fn run(arguments: &SweepArguments, out: &mut dyn Write, err: &mut dyn
 
 /// The scenario, with the changes that the options make to its system.
 fn changed(what: &str, arguments: &SweepArguments, err: &mut dyn Write) -> Result<RunRecord> {
-    let mut record = source::open_timed(what, &arguments.set, err)?.record;
+    let set = SetArguments { set: arguments.set.set.clone(), is_varied: !arguments.vary.is_empty() };
+    let mut record = source::open_timed(what, &set, err)?.record;
     for warning in arguments.system.apply(&mut record)? {
         writeln!(err, "netsplit: {warning}")?;
     }
@@ -76,14 +77,14 @@ fn swept(what: &str, arguments: &SweepArguments, out: &mut dyn Write, err: &mut 
     let plan = Plan::new(&record, &claims, Budget(arguments.steps))?.of_reads(arguments.reads());
     let seeds = arguments.seeds()?.unwrap_or(Seeds::new(0..1_000)?).of_shard(arguments.shard);
     let Some(path) = &arguments.out else {
-        return conclude(&rows(&plan, &seeds, &measures, Form::Csv, out)?, err);
+        return conclude(&rows(&plan, &seeds, &measures, Form::Csv, out)?, &record, err);
     };
     let name = || path.display().to_string();
     let mut file = BufWriter::new(files::create(path)?);
     let found = rows(&plan, &seeds, &measures, form_of(path), &mut file).with_context(name)?;
     file.flush().with_context(name)?;
     outliers::tell(&plan, seeds.count(), &found.outliers, out)?;
-    conclude(&found, err)
+    conclude(&found, &record, err)
 }
 
 /// The results of a sweep other than its rows.
@@ -104,9 +105,9 @@ impl SweepSummary {
     }
 }
 
-fn conclude(found: &SweepSummary, err: &mut dyn Write) -> Result<Exit> {
+fn conclude(found: &SweepSummary, record: &RunRecord, err: &mut dyn Write) -> Result<Exit> {
     found.shortfalls.clauses().iter().try_for_each(|clause| writeln!(err, "netsplit: {clause}"))?;
-    Ok(Exit::of_run(found.violated, !found.unfinished))
+    Ok(Exit::of_run(found.violated, !found.unfinished).with(Exit::of_settings(record)))
 }
 
 /// Writes all rows, in seed order.

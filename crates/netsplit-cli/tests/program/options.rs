@@ -117,7 +117,7 @@ fn options_that_would_have_no_effect_are_named() {
     for (line, code, told) in [
         (
             "run quorum-replication/playground --until 1s --set write_level=ALL",
-            0,
+            2,
             "no effect unless preset is cassandra",
         ),
         ("sweep raft/playground --set pre_vote=true --vary preset", 2, "would replace --set pre_vote"),

@@ -60,10 +60,6 @@ fn what_is_doubtful_opens_with_one_warning() {
             r#"{"protocol": "register", "params": {"design": "ap", "data_type": "set"}}"#,
             "unless reconcile is crdt",
         ),
-        (
-            r#"{"protocol": "register", "flaws": ["merge-by-sum"]}"#,
-            "merge-by-sum has no effect unless design is ap",
-        ),
         (r#"{"network": {"link": {"reorder": 5000}}}"#, "reorder_by"),
         (r#"{"script": [{"at": "40s", "do": {"crash": "n1"}}]}"#, "script[0] would act at 40.000 s"),
     ] {

@@ -13,6 +13,7 @@ use netsplit_scenarios::faults::whole_faults::is_fault;
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::registry::tolerance::with_implied;
 use netsplit_scenarios::registry::tolerance::{FaultType, FaultTypes, Tolerance, UnknownName};
+use netsplit_scenarios::warnings::idle_flaws;
 use netsplit_sim::conditions::system_model::Timing;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::history::{Operation, Value};
@@ -84,6 +85,9 @@ pub enum FindError {
     /// The number of servers is out of range.
     #[error("{}", say!("a run has 1 to {most} servers", most = limits::NODES))]
     Nodes,
+    /// A flaw lacks a setting, so that finding nothing would mean nothing.
+    #[error("{}", say!("{sentence} Set that, or search without the flaw", sentence = _0))]
+    IdleFlaw(String),
     /// Not every schedule can be tried, for this reason.
     #[error("{}", say!("not every schedule can be tried, because {reason}; use the ordinary search", reason = _0))]
     NotExhaustible(&'static str),
@@ -135,6 +139,9 @@ impl Search {
             base.set_servers(nodes);
         }
         let mut run = open(&base)?;
+        if let Some(sentence) = idle_flaws(&base.scenario).into_iter().next() {
+            return Err(FindError::IdleFlaw(sentence));
+        }
         let (tolerance, offers) = (Tolerance::of(&base)?, offers(&*run));
         let goal = options.want.as_deref().map_or(Ok(Goal::Failure), |want| goal(want, &offers, &base))?;
         let faults = options.with.clone().map_or_else(|| tolerance.safety.clone(), with_implied);

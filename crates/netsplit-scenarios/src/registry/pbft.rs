@@ -5,10 +5,17 @@ use netsplit_sim::conditions::system_model::Failures::Byzantine;
 use netsplit_sim::conditions::system_model::Timing::{Asynchronous, PartiallySynchronous};
 use netsplit_words::word;
 
-use super::claims::{Claims, linearizable};
+use super::claims::{Claims, Requirement, linearizable};
 use super::promises::{Promise, liveness, safety};
 
-pub(super) const CLAIMS: Claims = Claims::new(PROMISES, |record| Ok(linearizable(record, true)));
+pub(super) const CLAIMS: Claims =
+    Claims { requirements: REQUIREMENTS, ..Claims::new(PROMISES, |record| Ok(linearizable(record, true))) };
+
+/// These flaws remove a defence against one kind of lie.
+const REQUIREMENTS: &[Requirement] = &[
+    ("accept-twice unproven-view-change unproven-new-view", "behaviour", "equivocates"),
+    ("first-reply", "behaviour", "lies_to_clients"),
+];
 
 #[rustfmt::skip]
 const PROMISES: &[Promise] = &[

@@ -1,5 +1,6 @@
 //! What is doubtful in a file that opens: its author probably meant something else.
 
+mod ignored;
 mod inert;
 mod partial_cut;
 mod real_systems;
@@ -12,6 +13,7 @@ use netsplit_words::say;
 use crate::document::run_record::RunRecord;
 use crate::document::{Scenario, json};
 use crate::registry::presets;
+pub use ignored::{idle_flaws, ignored, ignored_in_file, ignored_in_map};
 #[doc(hidden)]
 pub use partial_cut::{of_partial_cut, relayed_heartbeats};
 pub(crate) use real_systems::missing_replicas;
@@ -74,14 +76,21 @@ pub fn of_change(before: &RunRecord, after: &RunRecord) -> Vec<String> {
     notes
 }
 
-/// The warnings about parameters that were set on an open scenario.
-#[doc(hidden)]
-pub fn of_settings(names: &[&str], scenario: &Scenario) -> Vec<String> {
+/// A sentence for each of these parameters and flaws that lacks another setting. Sequences, searches and the
+/// command line all refuse by this rule.
+pub fn without_effect(names: &[&str], scenario: &Scenario) -> Vec<String> {
     // `collect` would bring a sort of its own into the page.
     let mut written = serde_json::Map::new();
     written.extend(names.iter().map(|name| ((*name).to_owned(), true.into())));
     let mut warnings = inert::settings(&written.into(), scenario);
     warnings.retain(|warning| names.iter().any(|name| warning.split(' ').next() == Some(name)));
+    warnings
+}
+
+/// The warnings about parameters that were set on an open scenario.
+#[doc(hidden)]
+pub fn of_settings(names: &[&str], scenario: &Scenario) -> Vec<String> {
+    let mut warnings = without_effect(names, scenario);
     let overridden =
         names.iter().filter(|name| scenario.rollouts.iter().any(|it| it.params.contains_key(**name)));
     warnings.extend(
