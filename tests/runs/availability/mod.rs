@@ -138,8 +138,12 @@ fn run_ask_and_sweep_give_the_same_outage() {
 #[test]
 fn healthy_runs_meet_their_requirements_with_requests_in_flight() {
     let has_requests_in_flight = |seed: u64| {
-        let link = link::share(&finished(&generated::healthy(seed)).0, &Position::default(), &[]);
-        let limits = "--require p99<3s --require failed<=0% --require outage<1s";
+        let record = finished(&generated::healthy(seed)).0;
+        let link = link::share(&record, &Position::default(), &[]);
+        let limits = format!(
+            "--seed {} --require p99<3s --require failed<=0% --require outage<1s",
+            record.scenario.seed
+        );
         let answer: Value =
             serde_json::from_str(&netsplit(&format!("ask {link} --of all --json {limits}"))).unwrap();
         assert!(
@@ -160,9 +164,11 @@ fn a_pass_is_not_taken_back_by_the_requests_that_were_waiting() {
         let crashes =
             ["n1", "n2", "n3"].map(|target| serde_json::json!({ "do": "crash", "target": target, "at": at }));
         document["faults"] = crashes.into_iter().collect();
-        let link = link::share(&finished(&document).0, &Position::default(), &[]);
+        let record = finished(&document).0;
+        let (link, own) = (link::share(&record, &Position::default(), &[]), record.scenario.seed);
         let verdict = |until: &str| {
-            let line = format!("ask {link} --of all --json --require failed<=0% --until {until}");
+            let line =
+                format!("ask {link} --seed {own} --when whole --json --require failed<=0% --until {until}");
             serde_json::from_str::<Value>(&netsplit(&line)).unwrap()["requirements"][0]["verdict"].clone()
         };
         let (early, late) = (verdict("6s"), verdict("30s"));

@@ -3,12 +3,10 @@
 use std::path::PathBuf;
 
 use clap::Args;
-use netsplit_explore::sweep::Seeds;
 use netsplit_scenarios::gallery;
 use netsplit_sim::time::SimTime;
 
-use super::SetArguments;
-use super::SystemArguments;
+use super::{SeedArguments, SetArguments, SystemArguments};
 use crate::duration;
 use crate::requirement::Requirement;
 
@@ -34,9 +32,9 @@ pub struct AskArguments {
     /// The fault to report on, counted from 1; defaults to the link's choice, or else the last fault
     #[arg(long = "fault", value_name = "NUMBER", value_parser = clap::value_parser!(u16).range(1..))]
     pub fault_number: Option<u16>,
-    /// Combine the requests of all seeds in this range (end excluded)
-    #[arg(long, value_name = "RANGE")]
-    pub seeds: Option<Seeds>,
+    /// The seeds whose requests are combined.
+    #[command(flatten)]
+    pub seeds: SeedArguments,
     /// Run up to this virtual time, such as 1.5s, 300ms or 2m
     #[arg(long, value_name = "TIME", value_parser = duration::parse)]
     pub until: Option<SimTime>,
@@ -52,9 +50,6 @@ pub struct AskArguments {
     /// Also print a link that opens the run on the page; the JSON object always has it
     #[arg(long, conflicts_with = "csv")]
     pub link: bool,
-    /// Override the scenario's seed
-    #[arg(long, value_name = "NUMBER", conflicts_with = "seeds")]
-    pub seed: Option<u64>,
     /// Changes to its parameters.
     #[command(flatten)]
     pub set: SetArguments,
@@ -79,15 +74,17 @@ Infinity is written as inf (in JSON a string), and nothing to measure as null in
 Over seeds, requests are pooled; `recovered` is a mean, and other values are medians.
 
 --require takes <, <=, > or >=, and a limit in ms, s, % or /s. A failed request is infinitely slow, an outage that is
-not over is infinitely long, and nothing to measure fails. Every seed must meet the threshold, except that recovered
-is the share of the seeds that recover.
+not over is infinitely long, a system that stays slow has not recovered, and nothing to measure fails. A threshold must
+hold for the reads and for the writes, over the whole run and during each fault, unless --of, --when or --fault chooses
+among these. It must hold for each of the seeds 0 to 19 and the scenario's own, unless --seed or --seeds names others;
+but recovered is the share of the seeds that recover.
 
 Examples:
   netsplit ask --nodes 5 --regions 3 --apart 80ms --cut Frankfurt
   netsplit ask --preset aws --rate 100 --crash leader-region --seeds 0..100
-  netsplit ask --rate 800 --service-time 1ms --of all --require 'p99<150ms' --require 'failed<0.1%'
+  netsplit ask --rate 800 --service-time 1ms --require 'p99<150ms' --require 'failed<0.1%'
   netsplit ask --rate 200 --pause leader --for 1s --every 5s --json
   netsplit ask raft/leader-crash --by-client
 
 Exit codes: 0 success, 1 a property was violated for some seed or a requirement is not met, 2 bad usage,
-3 a run did not finish.";
+3 a run did not finish or ignored a setting.";

@@ -6,7 +6,7 @@ use clap::Args;
 use netsplit_sim::extension::Rate;
 use netsplit_sim::time::SimDuration;
 
-use super::SetArguments;
+use super::{SeedArguments, SetArguments};
 use crate::requirement::Requirement;
 
 /// Selects the map, what it must withstand, and the output.
@@ -18,9 +18,9 @@ pub struct ReviewArguments {
     /// Requests a second during the faults, from all users together; defaults to the map's own
     #[arg(long, value_name = "NUMBER")]
     pub rate: Option<Rate>,
-    /// Use this seed instead of the map's own
-    #[arg(long, value_name = "NUMBER")]
-    pub seed: Option<u64>,
+    /// The seeds of each fault.
+    #[command(flatten)]
+    pub seeds: SeedArguments,
     /// Also find how many instances serve this many requests a second (needs --p99)
     #[arg(long, value_name = "NUMBER", requires = "p99")]
     pub serve: Option<Rate>,
@@ -57,7 +57,7 @@ pub enum Demand {
     NoDataLoss,
     /// No fault charges twice.
     NoDoubleCharge,
-    /// Every route recovers from every fault.
+    /// Every route recovers from every fault, and is as fast as before.
     Recovers,
     /// No part saturates below this rate.
     Capacity(Rate),
@@ -83,18 +83,20 @@ fn demand(text: &str) -> Result<(String, Demand), String> {
 }
 
 pub(super) const HELP: &str = "\
-Crashes, cuts off and slows one instance of each part, each whole part, and each region, one run for each. The map's
-own faults and later changes are left out, and its rates are constant. The table has the worst first.
+Crashes, cuts off and slows one instance of each part, each whole part, and each region. Each fault is run with the
+seeds 0 to 19 and the map's own, and its row shows the worst run. The map's own faults and later changes are left out,
+and its rates are constant. The table has the worst fault first.
 
 A single point of failure is a part of which one crashed server keeps a route failing. The rate of the bottleneck is
-extrapolated from its utilization; the answer to --serve is confirmed by a run.
+extrapolated from its utilization; the answer to --serve is confirmed with every seed.
 
-A threshold has the form of `netsplit ask --require`, and must hold during each fault of one server. A map that fails
-without any fault meets no requirement.
+A threshold has the form of `netsplit ask --require`, and must hold for the reads and for the writes during each fault
+of one server. A map that fails without any fault, or has settings that its runs ignore, meets no requirement.
 
 Examples:
   netsplit review services/shop
   netsplit review shop.mmd --serve 2000 --p99 200ms
   netsplit review shop.mmd --require no-single-point --markdown --page https://example.org/netsplit/
 
-Exit codes: 0 success, 1 a requirement is not met or no size suffices, 2 bad usage, 3 a run did not finish.";
+Exit codes: 0 success, 1 a requirement is not met or no size suffices, 2 bad usage, 3 a run did not finish, a
+setting was ignored, or the size of a Raft or quorum cluster is unknown.";

@@ -8,6 +8,8 @@ use netsplit_explore::levels::Level;
 use netsplit_explore::sites::{Layout, System, level_named};
 use netsplit_scenarios::link::fragment::parse_fragment;
 
+use super::SeedArguments;
+
 /// Selects the layout, and the output.
 #[derive(Args, Debug)]
 pub struct SitesArguments {
@@ -32,6 +34,9 @@ pub struct SitesArguments {
     /// Exit with 1 unless the layout survives the loss of any one site
     #[arg(long, value_name = "WHAT", value_parser = ["survives"])]
     pub require: Option<String>,
+    /// The seeds of each failure.
+    #[command(flatten)]
+    pub seeds: SeedArguments,
     /// Print Markdown; with --page, it links to the table
     #[arg(long, conflicts_with = "json")]
     pub markdown: bool,
@@ -96,6 +101,7 @@ who can still read and write, after how long, and whether a read can be stale or
 
 A layout survives if, after any one site is lost, every other site can read and write. If it does not, the smallest
 change that survives is tried and offered. Each site has a client, which uses only the servers of that site.
+Each failure is run with the seeds 0 to 19, and each cell shows the worst.
 
 Examples:
   netsplit sites 3+2

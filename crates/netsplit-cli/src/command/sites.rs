@@ -15,7 +15,8 @@ use crate::exit::Exit;
 use crate::{columns, driver};
 
 pub(super) fn sites(arguments: &SitesArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
-    let report = match finish(arguments.layout()?.report(&driver::runner())) {
+    let seeds = arguments.seeds.named().unwrap_or_default();
+    let report = match finish(arguments.layout()?.report(&seeds, &driver::runner())) {
         Ok(report) => report,
         Err(reason) => {
             writeln!(err, "netsplit: {reason}")?;

@@ -15,13 +15,17 @@ fn printed(line: &str, code: i32) -> String {
 #[test]
 fn the_words_agree_with_the_run() {
     for (line, code, expected) in [
-        ("ask waiting-passes.json --require p99<50ms", 1, "p99<50ms is not met: p99 is 5.8"),
         (
-            "ask waiting-passes.json --require failed<=0%",
+            "ask waiting-passes.json --seed 1 --when whole --require p99<50ms",
+            1,
+            "p99<50ms is not met: p99 is 5.8",
+        ),
+        (
+            "ask waiting-passes.json --seed 1 --require failed<=0%",
             1,
             "is inconclusive: failed is 0 %, but requests were still",
         ),
-        ("ask waiting-passes.json --require failed<=30%", 0, "is met"),
+        ("ask waiting-passes.json --seed 1 --when whole --of writes --require failed<=30%", 0, "is met"),
         ("sweep waiting-passes.json --vary nodes=3,5 --until 30s --seeds 0..1", 0, "3  ≥ 5."),
         (
             "find refuse-all.rhai --runs 20",
@@ -34,9 +38,13 @@ fn the_words_agree_with_the_run() {
         ("run lost-unread.json", 0, "✗ 1 acknowledged write is lost"),
         ("ask two-crashes-one-named.json", 0, "while n2 was down and n3 was down:"),
         ("run red-after-order.json", 0, "! Was unavailable for c1"),
-        ("review pg-exporter.mmd", 0, "failure: Patroni Primary.\nSingle points only if requests need them"),
         (
-            "review pg-exporter.mmd --require no-double-charge",
+            "review pg-exporter.mmd --seed 1",
+            0,
+            "failure: Patroni Primary.\nSingle points only if requests need them",
+        ),
+        (
+            "review pg-exporter.mmd --seed 1 --require no-double-charge",
             1,
             "inconclusive: no write reaches a part that charges",
         ),
@@ -46,7 +54,7 @@ fn the_words_agree_with_the_run() {
         let printed = printed(line, code);
         assert!(printed.contains(expected), "{line}\n{printed}");
     }
-    assert!(!printed("review slow.mmd", 0).contains("stays slow"));
+    assert!(!printed("review slow.mmd --seed 1", 0).contains("stays slow"));
 }
 
 #[test]

@@ -38,6 +38,7 @@ mod outcomes;
 mod overwriting;
 mod own_lessons;
 mod replaying;
+mod requirements;
 mod review_claims;
 mod reviewing;
 mod running;

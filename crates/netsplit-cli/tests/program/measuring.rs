@@ -136,12 +136,12 @@ fn csv_has_the_same_columns_in_every_row_and_the_help_names_them() {
 
 #[test]
 fn a_requirement_sets_the_exit_code_and_a_failed_request_is_infinitely_slow() {
-    let met = ask("ask --rate 20 --require p99<1s --require failed<=0%");
+    let met = ask("ask --rate 20 --seed 1 --require p99<1s --require failed<=0%");
     assert!(met.code == 0 && met.out.contains("p99<1s is met: p99 is "), "{met:?}");
     for (words, reason) in [
-        ("ask --rate 20 --require p50<1ms", "p50<1ms is not met: p50 is "),
-        ("ask --regions 3 --cut Frankfurt --require p99<1h", "p99 is infinite"),
-        ("ask --until 2s --require recovery<1s", "nothing to measure"),
+        ("ask --rate 20 --seed 1 --require p50<1ms", "p50<1ms is not met: p50 is "),
+        ("ask --regions 3 --cut Frankfurt --seed 1 --require p99<1h", "p99 is infinite"),
+        ("ask --until 2s --seed 1 --require recovery<1s", "nothing to measure"),
     ] {
         let unmet = ask(words);
         assert!(unmet.code == 1 && unmet.err.contains(reason), "{unmet:?}");

@@ -37,7 +37,7 @@ proptest! {
             // Requests always meet the last fault, which must not vouch for the others.
             "faults": [rule("n2", at, down), rule("n3", at, down), rule("n3", 19_000, 4_000)],
         });
-        let called = on(&document, &format!("ask --require outage<{}", millis(down / 2)));
+        let called = on(&document, &format!("ask --seed {seed} --require outage<{}", millis(down / 2)));
         prop_assert_eq!(called.code, 1, "{}\n{:?}", document, called);
     }
 
@@ -64,7 +64,7 @@ proptest! {
 fn a_fault_before_the_load_is_named_and_meets_no_requirement() {
     let ask = |at| {
         line(&format!(
-            "ask --set preset=etcd-3.6 --rate 20 --crash N2 --at {at} --for 6s --require outage<9s --require p50<1s"
+            "ask --set preset=etcd-3.6 --rate 20 --crash N2 --at {at} --for 6s --seed 1 --require outage<9s --require p50<1s"
         ))
     };
     let early = ask("1s");
@@ -86,7 +86,7 @@ fn a_limit_within_the_range_of_an_outage_is_inconclusive() {
     });
     assert!(on(&document, "run").out.contains(" s to 1"));
     for (limit, verdict) in [("5s", "is not met"), ("10s", "is inconclusive"), ("15s", "is met")] {
-        let Called { out, err, .. } = on(&document, &format!("ask --require outage<{limit}"));
+        let Called { out, err, .. } = on(&document, &format!("ask --seed 1 --require outage<{limit}"));
         assert!(out.contains(verdict) || err.contains(verdict), "{limit}: {out}{err}");
     }
 }

@@ -64,7 +64,9 @@ fn capacities_rows_and_remedies_agree_with_other_runs() {
     let mut remedies = 0;
     for seed in 0..netsplit_seeds::few(80) {
         let map = random_map(seed);
-        let review = answer("review", &map.to_string(), &[]);
+        // With one seed, a row cannot be right merely because another seed was worse.
+        let own_seed = ["--seed", &seed.to_string()];
+        let review = answer("review", &map.to_string(), &own_seed);
         println!("seed {seed}: {}", review["bottleneck"]);
         let rate = number(&review["bottleneck"]["rate"]);
         assert_eq!([0.8, 1.25].map(|factor| holds(&map, factor * rate)), [true, false], "{rate} for {map}");
@@ -72,7 +74,8 @@ fn capacities_rows_and_remedies_agree_with_other_runs() {
         let count = |list: &str| review[list].as_array().map(Vec::len);
         assert_eq!(count("remedies"), count("single_points"), "{map}");
         for remedy in review["remedies"].as_array().expect("it has this list") {
-            let again = netsplit(&["review", remedy["link"].as_str().expect("it has one"), "--json"]);
+            let link = remedy["link"].as_str().expect("it has one");
+            let again = netsplit(&[&["review", link, "--json"], &own_seed[..]].concat());
             let again: Value = serde_json::from_str(&again.out).expect("it is JSON");
             let singles = again["single_points"].as_array().expect("it has this list");
             assert!(again["conclusive"] == true && !singles.contains(&remedy["part"]), "{remedy} for {map}");

@@ -5,7 +5,9 @@ use serde_json::{Value, json};
 use crate::shell::{Called, file_with, netsplit};
 
 fn call(line: &str) -> Called {
-    netsplit(&Vec::from_iter(line.split(' ')))
+    // Three seeds give the same table as twenty, but for its times.
+    let seeds = if line.starts_with("sites") { &["--seeds", "1..4"][..] } else { &[] };
+    netsplit(&Vec::from_iter(line.split(' ').chain(seeds.iter().copied())))
 }
 
 #[test]
@@ -82,7 +84,7 @@ fn a_layout_that_makes_no_sense_is_refused_with_an_example() {
 #[test]
 fn ask_and_sweep_take_uneven_sites_and_a_first_leader() {
     let etcd = "--set preset=etcd-3.6 --sites 3+2 --rate 20 --for ever";
-    let meets = |options| call(&format!("ask {etcd} {options} --require outage<500ms")).code == 0;
+    let meets = |options| call(&format!("ask {etcd} {options} --seed 1 --require outage<500ms")).code == 0;
     assert!(meets("--crash B --set first_leader=n1"));
     assert!(!meets("--crash B --set first_leader=n4") && !meets("--crash A --set first_leader=n4"));
     let swept = call(&format!(
@@ -103,7 +105,7 @@ fn a_sweep_takes_the_first_leader_by_name_or_by_number() {
 #[test]
 fn a_small_site_of_cassandra_gets_no_more_replicas_than_servers() {
     let line = "ask quorum-replication/lab-cassandra --set preset=cassandra-5 --set write_level=ALL --sites 3+1 --rate 20";
-    assert_eq!(call(&format!("{line} --until 5s --require failed<1%")).code, 0);
+    assert_eq!(call(&format!("{line} --until 5s --seed 1 --require failed<1%")).code, 0);
 }
 
 #[test]
@@ -115,7 +117,7 @@ fn a_lab_whose_timeout_is_too_short_for_its_regions_says_so() {
             .err
             .contains("request_timeout is 150 ms, but a request may need two round trips of 160 ms")
     );
-    let real = call(&format!("{line} --set preset=cassandra-5 --require failed<1%"));
+    let real = call(&format!("{line} --set preset=cassandra-5 --seed 1 --require failed<1%"));
     assert_eq!((real.code, real.err.as_str()), (0, ""));
 }
 

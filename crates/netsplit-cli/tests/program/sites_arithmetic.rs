@@ -153,7 +153,7 @@ fn all_cases() -> Vec<Layout> {
 
 fn table(layout: &Layout) -> Value {
     let servers = layout.servers.iter().map(usize::to_string).collect::<Vec<_>>().join("+");
-    let mut words = vec!["sites", &servers, "--json"];
+    let mut words = vec!["sites", &servers, "--json", "--seeds", "1..4"];
     if let Some([write, read]) = layout.levels {
         words.extend(["--system", "cassandra", "--write-level", write, "--read-level", read]);
     }

@@ -34,7 +34,8 @@ fn report(item: &str) -> Report {
         (0..batch.runs()).for_each(|run| results.add(run, batch.outcome(run)));
         results
     };
-    finish(Layout::from_item(item).expect(item).report(&runner)).expect(item)
+    let seeds = "1..4".parse().expect("a range");
+    finish(Layout::from_item(item).expect(item).report(&seeds, &runner)).expect(item)
 }
 
 /// The words of each cell by row, in an order that does not depend on the order of the sites.

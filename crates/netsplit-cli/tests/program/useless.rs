@@ -107,7 +107,7 @@ const JUDGES: [Judge; 9] = [
         ["correctness", "availability"].iter().all(|question| report[question]["status"] == "ok")
     }),
     ("ask", "ask", |system| {
-        let is_met = |limit| system.call("ask", &format!("--of writes --require {limit}")).code == 0;
+        let is_met = |limit| system.call("ask", &format!("--of writes --seed 1 --require {limit}")).code == 0;
         ["p99.9<200ms", "failed<=0%", "outage<1s"].into_iter().any(is_met)
     }),
     ("sweep", "sweep", |system| {
@@ -124,7 +124,12 @@ const JUDGES: [Judge; 9] = [
     ("find-all", "find", |system| system.call("find", "--exhaustive").code == 0),
     ("check", "check", |system| system.call("check", "").code == 0),
     ("review", "review", |system| {
-        call("review", &system.file("mmd", CHART), &format!("--require no-single-point {}", system.map)).code
+        call(
+            "review",
+            &system.file("mmd", CHART),
+            &format!("--seed 1 --require no-single-point {}", system.map),
+        )
+        .code
             == 0
     }),
     ("grade", "check-solution", |system| {

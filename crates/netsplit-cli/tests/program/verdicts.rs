@@ -44,7 +44,7 @@ fn nothing_that_is_served_hides_an_outage() {
         ("run one-client-stalls", 0, "of c2 were not served for 4.13 s"),
         ("run green-while-cut-off", 0, "… No answer to c2 for 8.07 s"),
         (
-            "ask one-client-cut-off --require outage<1s",
+            "ask one-client-cut-off --seed 1 --require outage<1s",
             1,
             "at least 7.1 s. They never recovered. The longest outage: writes of c2.",
         ),
@@ -55,9 +55,13 @@ fn nothing_that_is_served_hides_an_outage() {
 fn an_outage_counts_if_an_order_has_caused_it() {
     check(&[
         ("run remove-leader", 0, "! Available again after 1.53 s"),
-        ("ask remove-leader --require outage<100ms", 1, "unavailable for 1.5 s"),
-        ("ask order-in-warm-up --require outage<100ms", 1, "unavailable for 1.5 s"),
-        ("ask order-hides-crash --fault 1 --require outage<100ms", 1, "Writes were unavailable for 1."),
+        ("ask remove-leader --seed 1 --require outage<100ms", 1, "unavailable for 1.5 s"),
+        ("ask order-in-warm-up --seed 1 --require outage<100ms", 1, "unavailable for 1.5 s"),
+        (
+            "ask order-hides-crash --fault 1 --seed 1 --require outage<100ms",
+            1,
+            "Writes were unavailable for 1.",
+        ),
     ]);
 }
 
@@ -94,7 +98,7 @@ fn no_verdict_improves_by_forgetting() {
         ("ask property-gives-up", 0, "“No order is lost” not checked"),
         ("run queue-loses-disk", 0, "49 finished, 0 waiting, 23 dead"),
         (
-            "ask drops-before-crash --until 25s --crash n2 --at 24s --for ever --require dropped<1",
+            "ask drops-before-crash --until 25s --crash n2 --at 24s --for ever --seed 1 --require dropped<1",
             1,
             "dropped",
         ),
@@ -104,7 +108,7 @@ fn no_verdict_improves_by_forgetting() {
 #[test]
 fn an_unsupported_operation_is_refused_and_counts_as_failed() {
     check(&[
-        ("ask unsupported --require failed<=0%", 1, "2 failed"),
+        ("ask unsupported --seed 1 --require failed<=0%", 1, "2 failed"),
         ("run unsupported-in-script", 0, "but it answered instead of refusing"),
     ]);
     let document = std::fs::read_to_string(path("unsupported-in-script")).unwrap();

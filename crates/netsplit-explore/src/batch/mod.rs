@@ -56,6 +56,15 @@ pub struct Task {
     pub probe: Probe,
 }
 
+impl Task {
+    /// The same run with another seed.
+    pub(crate) fn with_seed(&self, seed: u64) -> Self {
+        let mut task = self.clone();
+        task.record.set_seed(seed);
+        task
+    }
+}
+
 /// Why a run has no sample, as a clause in the user's language.
 #[derive(Clone, Debug, PartialEq, Eq, Error, Serialize, Deserialize)]
 #[error("{0}")]
@@ -85,23 +94,33 @@ pub struct Batch {
     /// One for each point.
     probes: Vec<Probe>,
     record_of: Arc<RecordOf>,
-    seeds: Seeds,
+    /// `None` if each point is one run, with the seed of its record.
+    seeds: Option<Seeds>,
 }
 
 impl Batch {
     /// Each of these tasks with each seed.
     pub fn new(points: Vec<Task>, seeds: Seeds) -> Self {
+        Self { seeds: Some(seeds), ..Self::once(points) }
+    }
+
+    /// Each of these tasks once, with its own seed.
+    pub(crate) fn once(points: Vec<Task>) -> Self {
         let (records, probes): (Vec<_>, _) = points.into_iter().map(|task| (task.record, task.probe)).unzip();
-        Self::computed(probes, Arc::new(move |point| Ok(records[point].clone())), seeds)
+        Self::computed_once(probes, Arc::new(move |point| Ok(records[point].clone())))
     }
 
     pub(crate) fn computed(probes: Vec<Probe>, record_of: Arc<RecordOf>, seeds: Seeds) -> Self {
-        Self { probes, record_of, seeds }
+        Self { probes, record_of, seeds: Some(seeds) }
+    }
+
+    pub(crate) fn computed_once(probes: Vec<Probe>, record_of: Arc<RecordOf>) -> Self {
+        Self { probes, record_of, seeds: None }
     }
 
     /// The number of runs.
     pub fn runs(&self) -> u64 {
-        self.probes.len() as u64 * self.seeds.count()
+        self.probes.len() as u64 * self.seeds.as_ref().map_or(1, Seeds::count)
     }
 
     /// The run with this number, which is below [`runs`](Self::runs). All points get their first seed before any gets
@@ -110,7 +129,9 @@ impl Batch {
         let points = self.probes.len() as u64;
         let point = (run % points) as usize;
         let mut record = (self.record_of)(point)?;
-        record.set_seed(self.seeds.nth(run / points).expect("the batch has this run"));
+        if let Some(seeds) = &self.seeds {
+            record.set_seed(seeds.nth(run / points).expect("the batch has this run"));
+        }
         Ok(Task { record, probe: self.probes[point].clone() })
     }
 

@@ -7,10 +7,14 @@ use thiserror::Error;
 
 /// The maximum number of seeds in a sweep.
 const MOST: u64 = 1_000_000_000;
+/// The seeds that a verdict must hold for, unless the user names others.
+const USUAL: Range<u64> = 0..20;
 
-/// An ordered sequence of seeds.
+/// An ordered sequence of seeds. The default is those that a verdict must hold for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Seeds {
+    /// A seed that comes before the others, whether or not the range has it.
+    lead: Option<u64>,
     range: Range<u64>,
     shard: Shard,
 }
@@ -51,20 +55,30 @@ impl Shard {
     }
 }
 
+impl Default for Seeds {
+    fn default() -> Self {
+        Self { lead: None, range: USUAL, shard: Shard::WHOLE }
+    }
+}
+
 impl Seeds {
     /// All seeds in a range.
     pub fn new(range: Range<u64>) -> Result<Self, BadSeeds> {
         let count = range.end.saturating_sub(range.start);
         match (1..=MOST).contains(&count) {
-            true => Ok(Self { range, shard: Shard::WHOLE }),
+            true => Ok(Self { lead: None, range, shard: Shard::WHOLE }),
             false => Err(BadSeeds::Count(count)),
         }
     }
 
-    /// One seed. A range cannot hold the largest, for which the one before it stands.
-    pub(crate) fn only(seed: u64) -> Self {
-        let end = seed.saturating_add(1);
-        Self { range: end - 1..end, shard: Shard::WHOLE }
+    /// The usual seeds, after that of a scenario. Its author may have chosen it to show a problem.
+    pub fn usual(own: u64) -> Self {
+        Self { lead: Some(own), ..Self::default() }
+    }
+
+    /// One seed.
+    pub fn only(seed: u64) -> Self {
+        Self { lead: Some(seed), range: 0..0, shard: Shard::WHOLE }
     }
 
     /// Restricts the seeds to one shard.
@@ -74,12 +88,31 @@ impl Seeds {
 
     /// The number of seeds.
     pub fn count(&self) -> u64 {
-        self.shard.share_of(self.range.end - self.range.start)
+        let is_extra = self.lead.is_some_and(|lead| !self.range.contains(&lead));
+        self.shard.share_of(self.range.end - self.range.start + u64::from(is_extra))
     }
 
     /// The n-th seed.
     pub fn nth(&self, n: u64) -> Option<u64> {
-        (n < self.count()).then(|| self.range.start + self.shard.index + n * self.shard.of)
+        let position = self.shard.nth(n).filter(|_| n < self.count())?;
+        Some(match self.lead {
+            None => self.range.start + position,
+            Some(lead) if position == 0 => lead,
+            Some(lead) => {
+                let seed = self.range.start + position - 1;
+                seed + u64::from((self.range.start..=seed).contains(&lead))
+            }
+        })
+    }
+
+    /// The seeds from the n-th on.
+    pub fn starting_at(&self, n: u64) -> impl Iterator<Item = u64> {
+        (n..).map_while(|n| self.nth(n))
+    }
+
+    /// Only the first seed, for an answer that cannot wait for all.
+    pub fn first_only(&self) -> Self {
+        self.nth(0).map_or_else(|| self.clone(), Self::only)
     }
 }
 
@@ -107,6 +140,20 @@ impl FromStr for Shard {
         match parts {
             Some((index, of)) if index < of => Ok(Self { index, of }),
             _ => Err(BadSeeds::NotAShard),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Seeds;
+
+    #[test]
+    fn the_usual_seeds_begin_with_that_of_the_scenario_and_have_each_once() {
+        for own in [0, 1, 19, 20, u64::MAX] {
+            let expected = [own].into_iter().chain((0..20).filter(|seed| *seed != own));
+            assert_eq!(Vec::from_iter(Seeds::usual(own).starting_at(0)), Vec::from_iter(expected));
+            assert_eq!(Vec::from_iter(Seeds::only(own).starting_at(0)), [own]);
         }
     }
 }

@@ -1,6 +1,7 @@
 //! One run of a batch, in slices: its events, then each query, then each check of its history.
 
 use std::collections::BTreeSet;
+use std::mem::take;
 use std::sync::Arc;
 
 use netsplit_checkers::evidence::Judgement;
@@ -11,7 +12,7 @@ use netsplit_checkers::search::{self, Budget, Search};
 use netsplit_scenarios::document::error::OpenError;
 use netsplit_scenarios::document::expectation::Answer;
 use netsplit_scenarios::measure::query::Reading;
-use netsplit_scenarios::measure::{Measurements, experiment};
+use netsplit_scenarios::measure::{Measurements, ServerLoads, experiment};
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::describe::graph::MapRun;
@@ -46,6 +47,8 @@ pub struct Sample {
 pub struct Verdict {
     /// Why it stopped early, as a clause in the user's language.
     pub stopped: Option<String>,
+    /// The first fault or order of the scenario that did not take place, as such a clause.
+    pub left_out: Option<String>,
     /// The names of the violated properties, each once, in the order of the protocol's list.
     pub violated: Vec<String>,
     /// One for each claim. They are unknown if the history was too long to keep.
@@ -76,6 +79,8 @@ pub struct Trial {
     pub(crate) run: Box<dyn Run>,
     probe: Probe,
     model: Option<Model>,
+    /// Those at the ends of the queries' windows that the run has passed, in order.
+    loads: Vec<(SimTime, ServerLoads)>,
     /// Set once the run has ended.
     measured: Option<Measurements>,
     pub(crate) history: Option<Arc<History>>,
@@ -97,7 +102,7 @@ impl Trial {
     pub fn of_run(run: Box<dyn Run>, Task { record, probe }: Task) -> Self {
         let sample = Sample { seed: record.scenario.seed, ..Sample::default() };
         let model = probe.checks.as_ref().and_then(|_| judge::model(&record.scenario));
-        Self { run, probe, model, measured: None, history: None, check: None, sample }
+        Self { run, probe, model, loads: Vec::new(), measured: None, history: None, check: None, sample }
     }
 
     /// Takes about this many events or steps of a checker. Returns the sample once it is complete.
@@ -120,11 +125,22 @@ impl Trial {
     }
 
     fn simulate(&mut self, events: u32) {
-        let progress = self.run.run_until(self.probe.until, events);
-        if progress != Ok(Progress::Underway) {
-            self.sample.verdict.stopped = progress.err().map(|reason| reason.to_string());
-            self.stop();
+        let mark = self.next_mark();
+        match (self.run.run_until(mark.unwrap_or(self.probe.until), events), mark) {
+            (Ok(Progress::Underway), _) => {}
+            (Ok(_), Some(mark)) => self.loads.push((mark, ServerLoads::of(&*self.run))),
+            (progress, _) => {
+                self.sample.verdict.stopped = progress.err().map(|reason| reason.to_string());
+                self.stop();
+            }
         }
+    }
+
+    /// The next time at which a query needs the servers' loads.
+    fn next_mark(&self) -> Option<SimTime> {
+        let last = self.loads.last().map(|(at, _)| *at);
+        let marks = self.probe.queries.iter().filter_map(|query| query.window).flatten();
+        marks.filter(|mark| Some(*mark) > last && *mark <= self.probe.until).min()
     }
 
     /// Ends the run at its cursor.
@@ -132,8 +148,10 @@ impl Trial {
         self.sample.verdict.violated = self.violated().map(str::to_owned).collect();
         self.sample.usage = self.run.map().map(MapRun::usage).unwrap_or_default();
         self.sample.shortfalls = experiment::shortfalls(&*self.run);
-        self.sample.shortfalls.extend(experiment::cut_short(&*self.run));
-        self.measured = Some(Measurements::of(&*self.run));
+        let cut_short = experiment::cut_short(&*self.run);
+        self.sample.shortfalls.extend(cut_short.clone());
+        self.sample.verdict.left_out = experiment::undone(&*self.run).into_iter().next().or(cut_short);
+        self.measured = Some(Measurements::of(&*self.run).with_earlier_loads(take(&mut self.loads)));
         if let Some(checks) = &self.probe.checks {
             self.sample.verdict.has_lost_write =
                 checks.lost_writes && judge::has_write_only_on_crashed(&*self.run);

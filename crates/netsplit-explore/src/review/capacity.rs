@@ -12,7 +12,7 @@ use super::demand::with_room;
 use super::impact::unusual_failures;
 use super::survey::Survey;
 use super::{Bottleneck, Report, Review, Runner};
-use crate::batch::{BadRun, PointResults, Task};
+use crate::batch::{BadRun, Batch, PointResults, Task};
 
 /// The factor between a capacity and the runs on either side of it.
 const MARGIN: f64 = 1.13;
@@ -91,13 +91,16 @@ impl Review {
         Ok(Some(found))
     }
 
-    /// Whether the map carries a rate. This takes another run unless those of the report decide it.
+    /// Whether the map carries a rate with every seed. This takes further runs unless those of the report decide it.
     pub async fn carries(&self, rate: f64, report: &Report, runner: &impl Runner) -> Result<bool, BadRun> {
-        let survey = &report.survey;
-        Ok(match &report.capacity {
-            Some(capacity) if capacity.carried >= Some(rate) => true,
+        let survey = &report.findings.survey;
+        Ok(match report.capacity() {
+            Some(_) if report.is_healthy && rate <= self.rate() => true,
             Some(capacity) if capacity.rate >= rate || capacity.too_much.is_none() => {
-                self.keeps_up(&self.runs_at(&[rate], &self.map, survey, runner).await?[0], survey)
+                let task = self.task_at(rate, self.map.clone(), survey)?;
+                let tasks = self.seeds.starting_at(0).map(|seed| task.with_seed(seed));
+                let results = runner(say!("Finding the highest rate…"), Batch::once(tasks.collect())).await;
+                results.points.iter().all(|run| self.keeps_up(run, survey))
             }
             _ => false,
         })
@@ -111,7 +114,7 @@ impl Review {
         runner: &impl Runner,
     ) -> Result<Vec<PointResults>, BadRun> {
         let tasks: Result<_, _> = rates.iter().map(|rate| self.task_at(*rate, map.clone(), survey)).collect();
-        Ok(runner(say!("Finding the highest rate…"), self.batch(tasks?)).await.points)
+        Ok(runner(say!("Finding the highest rate…"), Batch::once(tasks?)).await.points)
     }
 
     fn task_at(&self, rate: f64, mut map: Map, survey: &Survey) -> Result<Task, BadRun> {

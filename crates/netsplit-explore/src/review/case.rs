@@ -1,5 +1,6 @@
 //! The faults of a review, and the run of each.
 
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use netsplit_map::{Kind, Map, Part};
@@ -23,6 +24,8 @@ pub(super) const SLOW: SimDuration = SimDuration::from_millis(150);
 pub(super) const AFTERWARDS: SimDuration = SimDuration::from_secs(10);
 /// The longest fault, and the longest wait for late effects, in seconds.
 const LONGEST: u64 = 60;
+/// The most instances or shards of one part that are crashed in turn.
+const MOST_CRASHES: usize = 8;
 
 /// What goes wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
@@ -40,7 +43,7 @@ pub enum Fault {
     DiskLoss,
 }
 
-/// One fault of one server, part or region.
+/// One run of one fault of one server, part or region.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Case {
     /// What goes wrong.
@@ -51,6 +54,8 @@ pub struct Case {
     pub part: Option<usize>,
     /// Who is hit.
     pub members: BTreeSet<NodeId>,
+    /// The seed of its run.
+    pub seed: u64,
     /// Its length, in seconds.
     pub(super) lasts: u64,
     target: Target,
@@ -62,6 +67,11 @@ impl Case {
     /// Whether it hits one server of a part.
     pub fn is_single(&self) -> bool {
         matches!(self.target, Target::Node(_))
+    }
+
+    /// Whether both are runs of the same row of the table, perhaps with other seeds or other servers of the part.
+    pub fn is_like(&self, other: &Self) -> bool {
+        (self.fault, self.part, &self.who) == (other.fault, other.part, &other.who)
     }
 
     pub(super) fn is_single_crash(&self) -> bool {
@@ -81,6 +91,10 @@ impl Case {
             Fault::Pause => say!("{who} pauses for {seconds} s", who, seconds = self.lasts),
             Fault::DiskLoss => say!("{who} loses its disk", who),
         }
+    }
+
+    pub(super) fn with_seed(&self, seed: u64) -> Self {
+        Self { seed, ..self.clone() }
     }
 
     pub(super) fn prolonged(&self) -> Self {
@@ -128,13 +142,15 @@ pub(super) fn seconds(map: &Map) -> u64 {
 }
 
 impl Review {
+    /// The runs with the survey's seed.
     pub(super) fn cases(&self, survey: &Survey) -> Vec<Case> {
         let as_all = |crash: Case| {
             [Fault::Crash, Fault::Cut, Fault::Slow].map(|fault| Case { fault, ..crash.clone() })
         };
         let mut cases = Vec::new();
         for (at, group) in self.graph.groups.iter().enumerate() {
-            let Some(worst) = most_needed(group, survey) else { continue };
+            let needed = most_needed(group, survey);
+            let Some((&worst, others)) = needed.split_first() else { continue };
             let (one, count) = (self.crash_of(at, worst), group.members.len());
             let whole = |who| {
                 let members = group.members.iter().copied().collect();
@@ -155,6 +171,8 @@ impl Review {
             if is_managed {
                 continue;
             }
+            // The busiest over a whole run need not be the one whose crash hurts most.
+            cases.extend(others.iter().map(|id| self.crash_of(at, *id)));
             let has_jobs = self.map.parts[at].kind.is_broker() && count > 1;
             cases.extend(
                 (has_jobs || self.trusts_one_disk(at))
@@ -165,7 +183,7 @@ impl Review {
             }
         }
         cases.extend(self.crashes_of_regions().into_iter().flat_map(as_all));
-        cases
+        cases.iter().map(|case| case.with_seed(survey.seed)).collect()
     }
 
     /// The crash of one server of the part at this position.
@@ -176,6 +194,7 @@ impl Review {
             name: name.clone(),
             part: Some(at),
             members: BTreeSet::from([id]),
+            seed: self.base.scenario.seed,
             lasts: seconds(&self.map),
             target: Target::Node(id),
             who: if count == 1 { name.clone() } else { say!("{name} (1 of {count})", name, count) },
@@ -191,6 +210,7 @@ impl Review {
             name: region.name.clone(),
             part: None,
             members: regions.members(at, self.base.scenario.topology()),
+            seed: self.base.scenario.seed,
             lasts: seconds(&self.map),
             target: Target::Region(region.name.clone()),
             who: say!("The region {name}", name = region.name),
@@ -235,6 +255,7 @@ impl Review {
     /// The run of a case.
     pub fn record(&self, case: &Case) -> RunRecord {
         let mut record = self.base.clone();
+        record.set_seed(case.seed);
         record.set_until(self.until(case));
         let stop = Ramp::new(Rate::default(), case.end() + AFTERWARDS, SimDuration::from_millis(1));
         record.change_extension(|extension| {
@@ -245,10 +266,17 @@ impl Review {
     }
 }
 
-/// The server whose loss should hurt most: the leader of the busiest shard, or else the busiest instance.
-fn most_needed(group: &Group, survey: &Survey) -> Option<NodeId> {
-    group.members.iter().copied().filter(|id| !id.is_client()).max_by_key(|id| {
+/// The servers whose loss should hurt most, the busiest first: the leader of each shard, or else each instance.
+fn most_needed(group: &Group, survey: &Survey) -> Vec<NodeId> {
+    let need = |id: &NodeId| {
         let index = usize::from(id.index());
-        (survey.at_start[index].leads, survey.healthy.usage[index].messages)
-    })
+        (survey.at_start[index].leads, survey.healthy.usage[index].messages, *id)
+    };
+    let shards = group.members.chunks(group.cluster.into());
+    let mut all = Vec::from_iter(
+        shards.filter_map(|shard| shard.iter().copied().filter(|id| !id.is_client()).max_by_key(need)),
+    );
+    all.sort_by_key(|id| Reverse(need(id)));
+    all.truncate(MOST_CRASHES);
+    all
 }

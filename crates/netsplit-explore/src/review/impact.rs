@@ -3,7 +3,7 @@
 use netsplit_checkers::measures::Quantile;
 use netsplit_scenarios::measure::aggregate::Aggregate;
 use netsplit_scenarios::measure::query::Query;
-use netsplit_scenarios::measure::{Measure, Period, Recovery, Summary};
+use netsplit_scenarios::measure::{Measure, Period, Recovery, Selection, Summary};
 use netsplit_sim::describe::graph::JobCounts;
 use netsplit_sim::time::{SimDuration, SimTime};
 
@@ -13,14 +13,20 @@ use crate::batch::{PointResults, Probe};
 pub(super) const P99: Quantile = Quantile(990_000);
 /// A route is down for good if it fails in this many last seconds of the fault.
 pub(super) const LAST_SECONDS: usize = 5;
+/// All requests, the writes and the reads.
+const KINDS: [Option<bool>; 3] = [None, Some(false), Some(true)];
 
-/// What one fault did.
+/// What one fault did in one run.
 #[derive(Clone, Debug)]
 pub struct Impact {
     /// The fault.
     pub case: Case,
     /// All measures of all requests while it lasted.
     pub during: Aggregate,
+    /// Those of the writes alone.
+    pub writes: Aggregate,
+    /// Those of the reads alone.
+    pub reads: Aggregate,
     /// The routes that failed or were slow.
     pub routes: Vec<RouteImpact>,
     /// How the requests came out of it.
@@ -63,13 +69,6 @@ impl Impact {
         self.case.is_single_crash() && self.routes.iter().any(|route| route.persists)
     }
 
-    /// Whether a longer crash might do that.
-    pub(super) fn is_unsettled(&self) -> bool {
-        self.case.is_single_crash()
-            && !self.is_single_point()
-            && self.routes.iter().any(|route| route.ends_slow)
-    }
-
     /// Whether an acknowledged write was lost.
     pub fn loses_data(&self) -> bool {
         self.violated.iter().any(|name| name == "nothing-lost")
@@ -85,9 +84,14 @@ impl Impact {
         self.violated.iter().any(|name| name == "charged-once")
     }
 
+    /// Whether requests still failed, or were still slow, when the run ended.
+    pub fn never_recovers(&self) -> bool {
+        matches!(self.recovery, Recovery::Never | Recovery::Slower(_))
+    }
+
     /// Whether its damage outlasts the fault.
     pub fn is_lasting(&self) -> bool {
-        !self.violated.is_empty() || self.recovery == Recovery::Never || self.jobs.dead > 0
+        !self.violated.is_empty() || self.never_recovers() || self.jobs.dead > 0
     }
 
     /// Damage that outlasts the fault comes first, then what one server does to a route; then the share that failed.
@@ -103,6 +107,11 @@ impl Impact {
             self.routes.len(),
         )
     }
+
+    /// Orders the runs of one row. Unlike [`severity`](Self::severity), it tells small differences apart.
+    pub(super) fn harm(&self) -> impl Ord + use<> {
+        (self.problem.is_some(), self.violated.len(), self.severity(), self.during.pooled.failed())
+    }
 }
 
 impl Review {
@@ -115,6 +124,14 @@ impl Review {
         }
     }
 
+    /// Whether a longer crash might change the verdict. If the survivors are slightly too few, their queues take
+    /// long to outgrow a timeout. And a caller that rarely needs a shard takes long to find its new primary.
+    pub(super) fn is_unsettled(&self, impact: &Impact) -> bool {
+        let has_spare = impact.case.part.is_some_and(|at| self.map.parts[at].copies() > 1);
+        let ends_slow = impact.routes.iter().any(|route| route.ends_slow);
+        impact.case.is_single_crash() && if impact.is_single_point() { has_spare } else { ends_slow }
+    }
+
     fn serves_jobs(&self, at: usize, healthy: &PointResults) -> bool {
         let is_used = |broker| self.servers(broker, &healthy.usage).any(|server| server.received > 0);
         let mut brokers =
@@ -123,10 +140,13 @@ impl Review {
             && brokers.any(|broker| is_used(broker) && self.map.reach(broker).contains(&at))
     }
 
-    /// All requests during the fault; and for each route, those of the fault and then of each of its seconds.
+    /// All requests, the writes and the reads during the fault; and for each route, those of the fault and then of each of its seconds.
     pub(super) fn probe(&self, case: &Case) -> Probe {
         let second = |number| -> SimTime { START + SimDuration::from_secs(number) };
-        let mut queries = vec![Query { period: Period::During(0), ..Query::whole(Measure::ALL) }];
+        let during = Query { period: Period::During(0), ..Query::whole(Measure::ALL) }
+            .with_servers_during(START, case.end());
+        let mut queries =
+            Vec::from(KINDS.map(|reads| Query { selection: Selection::new(reads, None), ..during.clone() }));
         for (_, selection) in self.routes() {
             let of = |period| Query { selection: selection.clone(), period, ..Query::whole(&[]) };
             queries.push(Query { with_disruption: true, ..of(Period::During(0)) });
@@ -138,13 +158,15 @@ impl Review {
     }
 
     pub(super) fn impact(&self, case: &Case, point: &PointResults, healthy: &PointResults) -> Impact {
-        let of_routes = point.aggregates[1..].chunks(1 + case.lasts as usize);
+        let of_routes = point.aggregates[KINDS.len()..].chunks(1 + case.lasts as usize);
         let recoveries =
             of_routes.clone().flat_map(|all| all[0].disruptions.values()).map(|(_, recovery)| *recovery);
         let routes = self.routes().into_iter().zip(of_routes).zip(&healthy.aggregates);
         Impact {
             case: case.clone(),
             during: point.aggregates[0].clone(),
+            writes: point.aggregates[1].clone(),
+            reads: point.aggregates[2].clone(),
             routes: routes
                 .filter_map(|(((name, _), all), normal)| of_route(name, &all[0], &all[1..], &normal.pooled))
                 .collect(),

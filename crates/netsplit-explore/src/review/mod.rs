@@ -3,8 +3,10 @@
 //! | step | file |
 //! |---|---|
 //! | the map without faults, and how much work each part has | `survey.rs`, `demand.rs` |
+//! | whether it works well enough to be broken | `health.rs` |
 //! | the faults, and their runs | `case.rs` |
 //! | what each did to each route | `impact.rs` |
+//! | all of that for one seed, and then for the others | `findings.rs` |
 //! | what removes a single point of failure | `advice.rs` |
 //! | the highest rate that the map carries | `capacity.rs` |
 //! | the ranked table and its conclusions, in words | `report.rs` |
@@ -14,6 +16,8 @@ mod advice;
 mod capacity;
 mod case;
 mod demand;
+mod findings;
+mod health;
 mod impact;
 mod report;
 mod sizing;
@@ -33,7 +37,7 @@ use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::say;
 
-use crate::batch::{BadRun, Batch, Probe, Runner, Task};
+use crate::batch::{BadRun, Batch, Probe, Runner};
 use crate::sweep::Seeds;
 pub use advice::Remedy;
 pub use capacity::Capacity;
@@ -51,6 +55,8 @@ const START: SimTime = SimTime::from_millis(3_000);
 pub struct Review {
     /// The scenario without its faults and later changes, and with constant rates.
     base: RunRecord,
+    /// The first is that of `base`.
+    seeds: Seeds,
     map: Map,
     graph: Graph,
     /// Those later changes, in words.
@@ -84,7 +90,20 @@ impl Review {
         base.set_map(&map, &[])?;
         // A change may have given the routes other shares.
         let graph = open(&base)?.map().map(MapRun::graph).unwrap_or(graph);
-        Ok(Self { left_out: left_out.collect(), graph: Graph::clone(&graph), base, map })
+        let seeds = Seeds::usual(base.scenario.seed);
+        Ok(Self { left_out: left_out.collect(), graph: Graph::clone(&graph), base, seeds, map })
+    }
+
+    /// The same review with other seeds than the [usual](Seeds::usual) ones.
+    #[must_use]
+    pub fn with_seeds(mut self, seeds: Seeds) -> Self {
+        self.base.set_seed(seeds.nth(0).unwrap_or(self.base.scenario.seed));
+        Self { seeds, ..self }
+    }
+
+    /// The seeds that each fault is run with.
+    pub fn seeds(&self) -> &Seeds {
+        &self.seeds
     }
 
     /// The run without a fault.
@@ -94,7 +113,11 @@ impl Review {
 
     /// Whether its report holds for `other` too, as it does for the review of any of its own runs.
     pub fn covers(&self, other: &Self) -> bool {
-        self.base == other.base && self.left_out.is_superset(&other.left_out)
+        let mut base = other.base.clone();
+        base.set_seed(self.base.scenario.seed);
+        self.base == base
+            && self.seeds.starting_at(0).any(|seed| seed == other.base.scenario.seed)
+            && self.left_out.is_superset(&other.left_out)
     }
 
     /// The requests a second of all users.
@@ -108,15 +131,11 @@ impl Review {
         Ok(record)
     }
 
-    fn batch(&self, tasks: Vec<Task>) -> Batch {
-        Batch::new(tasks, Seeds::only(self.base.scenario.seed))
-    }
-
     fn batch_of_cases(&self, cases: Vec<Case>) -> Batch {
         let probes: Vec<Probe> = cases.iter().map(|case| self.probe(case)).collect();
         let review = self.clone();
         let record_of = move |point: usize| Ok(review.record(&cases[point]));
-        Batch::computed(probes, Arc::new(record_of), Seeds::only(self.base.scenario.seed))
+        Batch::computed_once(probes, Arc::new(record_of))
     }
 
     /// A map without routes has one for all its requests.

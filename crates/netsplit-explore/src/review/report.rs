@@ -1,38 +1,28 @@
 //! The result of a review, in the words of both the page and the terminal.
 
-use std::cmp::Reverse;
-
-use netsplit_map::{Choice, Kind, Part};
+use netsplit_map::{Kind, Part};
 use netsplit_scenarios::measure::Recovery;
+use netsplit_scenarios::warnings::ignored_in_map;
 use netsplit_sim::time::SimDuration;
 use netsplit_words::{grouped, say};
 
 use super::case::{self, AFTERWARDS, SLOW};
-use super::impact::LAST_SECONDS;
-use super::survey::Survey;
-use super::{Bottleneck, Capacity, Impact, Remedy, Review, RouteImpact, Runner};
-use crate::batch::{BadRun, PointResults};
-
-/// With fewer requests in the last seconds of a fault, a route that is down may show no failure.
-const FEWEST_REQUESTS: f64 = 5.0;
-/// If a higher share of a route fails anyway, a fault could hide in it.
-const BROKEN: f64 = 0.1;
+use super::findings::{Findings, worst_of_each};
+use super::{Capacity, Impact, Remedy, Review, RouteImpact};
 
 /// The result of a review.
 #[derive(Clone, Debug)]
 pub struct Report {
-    /// The worst first.
+    /// The worst run of each fault, the worst fault first.
     pub impacts: Vec<Impact>,
     /// The parts of which one crashed server keeps a route failing.
     pub single_points: Vec<String>,
-    /// Those that runs have confirmed.
-    pub remedies: Vec<Remedy>,
-    /// `None` if no part with a limit gets requests.
-    pub capacity: Option<Capacity>,
     /// Whether nothing goes wrong without a fault.
     pub is_healthy: bool,
     /// Whether faults were tried, and every route has enough requests for its failures to show.
     pub is_conclusive: bool,
+    /// The settings of the map that its runs do not use, in sentences.
+    pub ignored: Vec<String>,
     /// What it comes to, a sentence each.
     pub conclusions: Vec<String>,
     /// For each route, the single points of failure that it has; why redundancy did not help, and what does.
@@ -41,46 +31,49 @@ pub struct Report {
     pub assumptions: Vec<String>,
     /// What was tried.
     pub method: String,
-    pub(super) survey: Survey,
+    pub(super) findings: Findings,
+}
+
+impl Report {
+    /// Every run of every fault.
+    pub fn runs(&self) -> &[Impact] {
+        &self.findings.runs
+    }
+
+    /// The number of seeds that it covers.
+    pub fn seeds(&self) -> u64 {
+        self.findings.seeds
+    }
+
+    /// The remedies that runs have confirmed.
+    pub fn remedies(&self) -> &[Remedy] {
+        &self.findings.remedies
+    }
+
+    /// `None` if no part with a limit gets requests.
+    pub fn capacity(&self) -> Option<&Capacity> {
+        self.findings.capacity.as_ref()
+    }
 }
 
 impl Review {
-    /// Makes all runs. Fails if the map does not run without a fault.
-    pub async fn report(&self, runner: &impl Runner) -> Result<Report, BadRun> {
-        let survey = self.survey(runner).await?;
-        let mut conclusions = self.baseline_problems(&survey.healthy);
-        let overloaded = self.overloaded(&survey);
-        conclusions.extend(
-            overloaded
-                .as_ref()
-                .map(|it| say!("Even without a fault, {name} is overloaded.", name = it.title())),
-        );
-        let is_healthy = conclusions.is_empty();
-        let is_broken =
-            survey.healthy.aggregates.iter().any(|route| route.pooled.failed_share() > Some(BROKEN));
-        let (impacts, doubt) = if overloaded.is_some() || is_broken {
-            let reason = say!(
-                "No fault was tried, since its effect would not show. Lower the rate, or change the map."
-            );
-            (Vec::new(), Some(reason.to_owned()))
-        } else {
-            (self.impacts(&survey, runner).await, self.rare_routes(&survey.healthy))
-        };
-        let is_conclusive = doubt.is_none();
-        conclusions.extend(doubt);
+    /// Puts the runs so far into words.
+    pub(super) fn report_of(&self, findings: Findings) -> Report {
+        let runs = &findings.runs;
+        let ignored = ignored_in_map(&self.map);
+        let is_conclusive = findings.doubt.is_none();
+        let mut conclusions = [&ignored[..], &findings.problems, findings.doubt.as_slice()].concat();
 
-        let singles = Vec::from_iter(impacts.iter().filter(|impact| impact.is_single_point()));
+        let singles = findings.single_points();
         let single_points = Vec::from_iter(singles.iter().map(|impact| impact.case.name.clone()));
         if single_points.is_empty() && is_conclusive {
             conclusions.push(say!("No crash of a single server keeps requests failing.").to_owned());
         }
         conclusions.extend(self.name_single_points(&single_points));
-        conclusions.extend(other_harm(&impacts));
-        conclusions.extend(self.map.caveats(&single_points).into_iter().filter(|_| !impacts.is_empty()));
-        let curable = Vec::from_iter(singles.iter().map(|impact| &impact.case).filter(|_| is_conclusive));
-        let remedies = self.remedies(&curable, &survey, runner).await;
-        let capacity = self.capacity(&survey, runner).await?;
-        conclusions.extend(capacity.as_ref().map(Capacity::sentence));
+        conclusions.extend(other_harm(runs, &single_points));
+        conclusions.extend(self.map.caveats(&single_points).into_iter().filter(|_| !runs.is_empty()));
+        conclusions.extend(findings.capacity.as_ref().map(Capacity::sentence));
+        conclusions.extend(self.unknown_limits());
         let scaled = self.map.parts.iter().filter(|part| part.autoscale.is_some());
         conclusions.extend(scaled.map(|it| {
             say!("This assumes that the autoscaler has started all instances of {name}.", name = it.name)
@@ -92,18 +85,29 @@ impl Review {
             .assumptions()
             .into_iter()
             .map(|(name, settings)| format!("{name}: {}", settings.join(", ")));
-        Ok(Report {
-            details: self.details(&singles, &remedies),
+        Report {
+            details: self.details(runs, &singles, &findings.remedies),
             assumptions: assumed.collect(),
-            method: if impacts.is_empty() { String::new() } else { self.method() },
-            impacts,
+            method: if runs.is_empty() { String::new() } else { self.method(findings.seeds) },
+            impacts: worst_of_each(runs.iter()).into_iter().cloned().collect(),
+            is_healthy: findings.problems.is_empty(),
             single_points,
-            remedies,
-            capacity,
-            is_healthy,
             is_conclusive,
+            ignored,
             conclusions,
-            survey,
+            findings,
+        }
+    }
+
+    /// Names the parts that handle any rate in a run, but not in reality.
+    pub fn unknown_limits(&self) -> Option<String> {
+        let clusters = self.map.parts.iter().filter(|part| part.is_cluster());
+        let names = Vec::from_iter(clusters.map(|part| part.name.as_str())).join(", ");
+        (!names.is_empty()).then(|| {
+            say!(
+                "The capacity may be lower, since that of a Raft or quorum cluster is not modelled: {names}.",
+                names
+            )
         })
     }
 
@@ -124,7 +128,8 @@ impl Review {
         let has_writes = self.base.scenario.extension().load.iter().any(|users| users.reads_ppm < 1_000_000);
         // The servers of a cluster do not count their requests.
         let is_used = |(at, part): (usize, &Part)| {
-            part.is_cluster() || self.servers(at, &report.survey.healthy.usage).any(|it| it.received > 0)
+            part.is_cluster()
+                || self.servers(at, &report.findings.survey.healthy.usage).any(|it| it.received > 0)
         };
         has_writes && self.map.parts.iter().enumerate().filter(|(_, part)| is_meant(part)).any(is_used)
     }
@@ -144,87 +149,13 @@ impl Review {
         certain.into_iter().chain(guessed)
     }
 
-    async fn impacts(&self, survey: &Survey, runner: &impl Runner) -> Vec<Impact> {
-        let cases = self.cases(survey);
-        let results =
-            runner(say!("Trying each fault on each part…"), self.batch_of_cases(cases.clone())).await;
-        let points = cases.iter().zip(&results.points);
-        let mut impacts =
-            Vec::from_iter(points.map(|(case, point)| self.impact(case, point, &survey.healthy)));
-        self.prolong(&mut impacts, survey, runner).await;
-        impacts.sort_by_key(|impact| Reverse(impact.severity()));
-        impacts
-    }
-
-    /// If the survivors of a crash are slightly too few, their queues take long to outgrow a timeout. So a crash
-    /// that ends with slow answers is run again for longer.
-    pub(super) async fn prolong(&self, impacts: &mut [Impact], survey: &Survey, runner: &impl Runner) {
-        let unsettled = Vec::from_iter(impacts.iter_mut().filter(|impact| impact.is_unsettled()));
-        if unsettled.is_empty() {
-            return;
-        }
-        let cases = Vec::from_iter(unsettled.iter().map(|impact| impact.case.prolonged()));
-        let results =
-            runner(say!("Trying each fault on each part…"), self.batch_of_cases(cases.clone())).await;
-        for ((impact, case), point) in unsettled.into_iter().zip(&cases).zip(&results.points) {
-            *impact = self.impact(case, point, &survey.healthy);
-        }
-    }
-
-    fn overloaded(&self, survey: &Survey) -> Option<Bottleneck> {
-        self.bottleneck(&survey.roomy.usage)
-            .filter(|it| it.utilization >= 1.0 || !self.keeps_up(&survey.healthy, survey))
-    }
-
-    /// What is wrong without any fault.
-    fn baseline_problems(&self, healthy: &PointResults) -> Vec<String> {
-        let routes = self.routes().into_iter().zip(&healthy.aggregates).filter_map(|((route, _), all)| {
-            let share = all.pooled.failed_share().filter(|share| *share >= 0.01)?;
-            Some(say!("{route}: {share} fail", route, share = percent(share)))
-        });
-        let violated =
-            healthy.verdicts.values().flat_map(|verdict| &verdict.violated).map(|name| violation(name));
-        let dead: u64 = healthy.usage.iter().filter_map(|server| Some(server.jobs?.dead)).sum();
-        let all = routes
-            .chain(violated)
-            .chain((dead > 0).then(|| say!("dead jobs: {count}", count = grouped(dead))));
-        all.map(|what| say!("Even without a fault: {what}.", what)).collect()
-    }
-
-    /// Names the routes whose failures the runs could miss.
-    pub(super) fn rare_routes(&self, healthy: &PointResults) -> Option<String> {
-        let counts = healthy.aggregates.iter().map(|all| all.pooled.ended() as f64);
-        let scale = LAST_SECONDS as f64 * self.rate() / counts.clone().sum::<f64>().max(1.0);
-        let rare = self.routes().into_iter().zip(counts).filter(|(_, count)| count * scale < FEWEST_REQUESTS);
-        let routes = Vec::from_iter(rare.map(|((name, _), _)| name));
-        let names = if routes.is_empty() { self.rare_parts(healthy) } else { routes }.join(", ");
-        (!names.is_empty())
-            .then(|| say!("Too few requests to judge: {names}. Raise the rate or the share.", names))
-    }
-
-    /// The parts that requests need, but so few that their failures could be missed.
-    fn rare_parts(&self, healthy: &PointResults) -> Vec<&str> {
-        let mut rare = Vec::new();
-        for at in self.map.needed_parts() {
-            let (part, servers) = (&self.map.parts[at], self.servers(at, &healthy.usage));
-            let rates = servers.map(|it| it.received as f64 * 1e9 / it.uptime.max(1) as f64);
-            let mut calls = self.map.parts.iter().flat_map(|caller| &caller.calls);
-            // The servers of a cluster do not count their requests.
-            let is_chosen =
-                !part.is_cluster() && calls.any(|it| it.to == part.name && it.choice == Choice::OneOf);
-            let requests = LAST_SECONDS as f64 * rates.sum::<f64>();
-            if requests < FEWEST_REQUESTS && (requests > 0.0 || is_chosen) {
-                rare.push(part.name.as_str());
-            }
-        }
-        rare
-    }
-
-    fn details(&self, singles: &[&Impact], remedies: &[Remedy]) -> Vec<String> {
+    fn details(&self, runs: &[Impact], singles: &[&Impact], remedies: &[Remedy]) -> Vec<String> {
         let routes =
             self.graph.named_routes().filter(|_| self.graph.routes.len() > 1).filter_map(|(_, route)| {
-                let needed =
-                    singles.iter().filter(|it| it.routes.iter().any(|hit| hit.persists && hit.name == route));
+                let is_hit = |run: &Impact| run.routes.iter().any(|hit| hit.persists && hit.name == route);
+                let needed = singles
+                    .iter()
+                    .filter(|it| runs.iter().any(|run| run.case.is_like(&it.case) && is_hit(run)));
                 let names = Vec::from_iter(needed.map(|impact| impact.case.name.as_str())).join(", ");
                 (!names.is_empty())
                     .then(|| say!("The route {route} fails with any one of: {names}.", route, names))
@@ -244,12 +175,13 @@ impl Review {
         routes.chain(causes).chain(advice).chain(risks).collect()
     }
 
-    fn method(&self) -> String {
+    fn method(&self, seeds: u64) -> String {
         let load = self.base.scenario.extension().load;
         let reads: f64 =
             load.iter().map(|users| users.rate.per_second() * f64::from(users.reads_ppm) / 1e6).sum();
         say!(
-            "Each fault was run once, for {seconds} s, at {rate} requests a second, of which {reads} % are reads. Of several servers, it hits the leader or the busiest. Slow means that messages take {slow}. Rare damage may not show in one run; a search looks for it.",
+            "Each fault was run with {seeds, plural, one {# seed} other {# seeds}}, for {seconds} s, at {rate} requests a second, of which {reads} % are reads. A row shows its worst run. A crash hits each instance, or the leader of each shard; other faults hit the busiest. Slow means that messages take {slow}. Rare damage may not show in these runs; a search looks for it.",
+            seeds,
             seconds = case::seconds(&self.map),
             rate = grouped(self.rate().ceil() as u64),
             reads = (100.0 * reads / self.rate()).round() as u8,
@@ -303,9 +235,9 @@ impl Impact {
         }
         let afterwards = match self.recovery {
             Recovery::Never => say!("still failing after {seconds} s", seconds = seconds(AFTERWARDS)),
+            Recovery::Slower(_) => say!("stays slow").to_owned(),
             _ if self.routes.is_empty() => "–".to_owned(),
             Recovery::After(time) => say!("recovers within {seconds} s", seconds = seconds(time)),
-            Recovery::Slower(_) => say!("stays slow").to_owned(),
             _ => "?".to_owned(),
         };
         let mut damage = Vec::from_iter(self.violated.iter().map(|name| violation(name)));
@@ -349,14 +281,15 @@ impl Impact {
 }
 
 /// What the crash of one server does although requests go on.
-fn other_harm(impacts: &[Impact]) -> impl Iterator<Item = String> {
-    let names = |holds: fn(&Impact) -> bool| {
-        let crashes = impacts.iter().filter(|it| it.case.is_single_crash() && holds(it));
-        Some(Vec::from_iter(crashes.map(|it| it.case.name.as_str())).join(", ")).filter(|it| !it.is_empty())
+fn other_harm(runs: &[Impact], single_points: &[String]) -> impl Iterator<Item = String> + use<> {
+    let names = |holds: &dyn Fn(&Impact) -> bool| {
+        let crashes = worst_of_each(runs.iter().filter(|it| it.case.is_single_crash() && holds(it)));
+        let names = Vec::from_iter(crashes.iter().map(|it| it.case.name.as_str())).join(", ");
+        Some(names).filter(|it| !it.is_empty())
     };
-    let lost = names(Impact::loses_data)
+    let lost = names(&Impact::loses_data)
         .map(|names| say!("A failover has lost acknowledged writes: {names}.", names));
-    let delayed = names(|it| it.delays_jobs && !it.is_single_point())
+    let delayed = names(&|it| it.delays_jobs && !single_points.contains(&it.case.name))
         .map(|names| say!("Jobs are delayed while any one of these is down: {names}.", names));
     lost.into_iter().chain(delayed)
 }
@@ -375,7 +308,7 @@ fn fate(routes: &[&RouteImpact]) -> Option<String> {
     Some(outage.map(|time| say!("{fate} (outage {time})", fate, time)).unwrap_or(fate))
 }
 
-fn violation(property: &str) -> String {
+pub(super) fn violation(property: &str) -> String {
     match property {
         "nothing-lost" => say!("data is lost").to_owned(),
         "charged-once" => say!("a customer is charged twice").to_owned(),

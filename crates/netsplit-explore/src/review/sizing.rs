@@ -1,6 +1,8 @@
 //! How many instances serve a rate within a latency. All parts are sized for one utilization, and runs decide how
 //! high that may be.
 
+use std::cmp::max_by_key;
+
 use netsplit_map::{Kind, Map, Part};
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::measure::query::Query;
@@ -13,7 +15,7 @@ use super::demand::usable;
 use super::impact::P99;
 use super::report::percent;
 use super::{Report, Review, measurable};
-use crate::batch::{BadRun, Batch, PointResults, Probe, Results, Task};
+use crate::batch::{BadRun, Batch, PointResults, Probe, Runner, Task};
 use crate::sweep::Seeds;
 
 /// From the smallest system to the largest.
@@ -29,6 +31,8 @@ pub struct Sizing {
     weak: Vec<String>,
     /// A view that is too slow for the rate. No size helps it, and no request shows it.
     slow_view: Option<String>,
+    /// See [`Review::unknown_limits`].
+    unknown_limits: Option<String>,
 }
 
 /// One size of a map.
@@ -45,10 +49,11 @@ pub struct Candidate {
 }
 
 /// The smallest size that suffices, or else the largest that was tried.
-pub struct Verdict<'a> {
+#[derive(Clone, Debug)]
+pub struct Verdict {
     /// That size.
-    pub candidate: &'a Candidate,
-    /// Whether it suffices.
+    pub candidate: Candidate,
+    /// Whether it suffices with every seed.
     pub is_enough: bool,
     /// The answer in words.
     pub sentence: String,
@@ -60,18 +65,24 @@ impl Review {
         if rate.per_second() == 0.0 {
             return Err(BadRun(say!("the rate must be more than 0").to_owned()));
         }
-        let mut all = UTILIZATIONS.iter().map(|it| self.candidate(&report.survey.roomy.usage, rate, *it));
+        let roomy = &report.findings.survey.roomy.usage;
+        let mut all = UTILIZATIONS.iter().map(|it| self.candidate(roomy, rate, *it));
         let smallest = all.next().transpose()?;
         // The larger ones may exceed the limit of instances.
         let mut candidates = Vec::from_iter(smallest.into_iter().chain(all.map_while(Result::ok)));
         candidates.dedup_by(|one, other| one.settings == other.settings);
         let parts = self.map.parts.iter().enumerate();
         let weak = parts.clone().filter(|(at, _)| self.map.weakness(*at).is_some());
-        let is_slow =
-            |at| self.demand_of_view(at, &report.survey.roomy.usage) * rate.per_second() >= self.rate();
+        let is_slow = |at| self.demand_of_view(at, roomy) * rate.per_second() >= self.rate();
         let slow_view = parts.filter(|(_, part)| part.kind == Kind::View).find(|(at, _)| is_slow(*at));
         let name = |(_, part): (usize, &Part)| part.name.clone();
-        Ok(Sizing { candidates, limit, weak: weak.map(name).collect(), slow_view: slow_view.map(name) })
+        Ok(Sizing {
+            candidates,
+            limit,
+            weak: weak.map(name).collect(),
+            slow_view: slow_view.map(name),
+            unknown_limits: self.unknown_limits(),
+        })
     }
 
     fn candidate(&self, roomy: &[Usage], rate: Rate, utilization: f64) -> Result<Candidate, BadRun> {
@@ -144,40 +155,49 @@ fn resize(part: &mut Part, needed: f64) -> Vec<(&'static str, u32)> {
     }
 }
 
+impl Candidate {
+    fn task(&self) -> Task {
+        let until = self.degraded.scenario.until;
+        let probe = Probe { until, queries: vec![Query::whole(&[])], checks: None };
+        Task { record: self.degraded.clone(), probe }
+    }
+}
+
 impl Sizing {
-    /// One run for each size.
-    pub fn batch(&self) -> Batch {
-        let task = |Candidate { degraded: record, .. }: &Candidate| {
-            let probe =
-                Probe { until: record.scenario.until, queries: vec![Query::whole(&[])], checks: None };
-            Task { record: record.clone(), probe }
-        };
-        Batch::new(
-            self.candidates.iter().map(task).collect(),
-            Seeds::only(self.candidates[0].record.scenario.seed),
-        )
+    /// Runs each size with the first seed, and those that pass with the other seeds, until one passes them all.
+    pub async fn answer(&self, seeds: &Seeds, runner: &impl Runner) -> Verdict {
+        let purpose = say!("Trying sizes…");
+        let tasks = Vec::from_iter(self.candidates.iter().map(Candidate::task));
+        let firsts = runner(purpose, Batch::new(tasks.clone(), seeds.first_only())).await.points;
+        let mut at = 0;
+        loop {
+            let others = seeds.starting_at(1).filter(|_| self.suffices(&firsts[at]));
+            let batch = Batch::once(others.map(|seed| tasks[at].with_seed(seed)).collect());
+            let others = runner(purpose, batch).await.points;
+            let harm = |run: &PointResults| (!self.suffices(run), run.aggregates[0].pooled.percentile(P99));
+            let worst = others.iter().fold(&firsts[at], |one, other| max_by_key(one, other, |run| harm(run)));
+            if self.suffices(worst) || at + 1 == self.candidates.len() {
+                return self.verdict(&self.candidates[at], worst);
+            }
+            at += 1;
+        }
     }
 
-    /// The answer, as soon as the runs so far decide it.
-    pub fn answer(&self, results: &Results) -> Option<Verdict<'_>> {
-        let ended =
-            results.points.iter().take_while(|point| point.invalid.is_some() || !point.verdicts.is_empty());
-        let (at, point) =
-            ended.enumerate().find(|(at, point)| self.suffices(point) || at + 1 == self.candidates.len())?;
-        let (candidate, is_enough, all) =
-            (&self.candidates[at], self.suffices(point), &point.aggregates[0].pooled);
+    /// `point` is the candidate's worst run.
+    fn verdict(&self, candidate: &Candidate, point: &PointResults) -> Verdict {
+        let (is_enough, all) = (self.suffices(point), &point.aggregates[0].pooled);
         let sizes = Vec::from_iter(candidate.settings.iter().map(|(name, value)| format!("{name} {value}")))
             .join(", ");
         let rate = grouped(candidate.record.rate().round() as u64);
         let p99 = all.percentile(P99).map_or_else(|| "–".to_owned(), |time| time.to_string());
         let sentence = if is_enough {
-            let spares = self.about_spares(&candidate.spares);
-            [
+            let mut sentences = vec![
                 say!("{rate} requests a second have a p99 of {p99} with: {sizes}.", rate, p99, sizes),
-                spares,
-                say!("Review this size to try faults at that rate.").to_owned(),
-            ]
-            .join(" ")
+                self.about_spares(&candidate.spares),
+            ];
+            sentences.extend(self.unknown_limits.clone());
+            sentences.push(say!("Review this size to try faults at that rate.").to_owned());
+            sentences.join(" ")
         } else if let Some(name) = &self.slow_view {
             say!("{name} cannot apply its events at that rate, and has only one instance.", name)
         } else if let Some(error) = point.problem() {
@@ -193,7 +213,7 @@ impl Sizing {
                 sizes
             )
         };
-        Some(Verdict { candidate, is_enough, sentence })
+        Verdict { candidate: candidate.clone(), is_enough, sentence }
     }
 
     fn about_spares(&self, spares: &[String]) -> String {

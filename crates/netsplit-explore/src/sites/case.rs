@@ -1,7 +1,6 @@
 //! The failures of a layout, and the runs that try each.
 
 use std::collections::BTreeSet;
-use std::ops::Range;
 use std::sync::Arc;
 
 use netsplit_scenarios::document::run_record::RunRecord;
@@ -33,8 +32,6 @@ const OPENS: SimTime = SimTime::from_millis(2_700);
 pub(super) const WINDOW: SimDuration = SimDuration::from_secs(3);
 /// The time that they have for their answers.
 const GRACE: SimDuration = SimDuration::from_secs(2);
-/// The runs of each case.
-const SEEDS: Range<u64> = 1..4;
 
 /// What happens to the sites, which are given by their positions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -131,7 +128,7 @@ impl Layout {
     }
 
     /// The runs of these cases. Each has a query for the writes and one for the reads of each site, in this order.
-    pub(super) fn batch(&self, cases: &[Case]) -> Batch {
+    pub(super) fn batch(&self, cases: &[Case], seeds: &Seeds) -> Batch {
         let settled = FAILURE + self.patience();
         let query = |case: &Case, (site, reads): (usize, bool)| Query {
             selection: Selection::new(Some(reads), Some(BTreeSet::from([NodeId::client(site as u16)]))),
@@ -139,8 +136,8 @@ impl Layout {
                 if case.failure == Failure::None { FAILURE } else { settled },
                 settled + WINDOW,
             ),
-            measures: Vec::new(),
             with_disruption: true,
+            ..Query::whole(&[])
         };
         let probe = |case: &Case| Probe {
             until: self.end(),
@@ -155,11 +152,10 @@ impl Layout {
             }),
         };
         let (layout, own) = (self.clone(), cases.to_vec());
-        let seeds = Seeds::new(SEEDS).expect("the range is not empty");
         Batch::computed(
             cases.iter().map(probe).collect(),
             Arc::new(move |point| layout.record(own[point])),
-            seeds,
+            seeds.clone(),
         )
     }
 

@@ -11,6 +11,7 @@ use super::remedy::Remedy;
 use super::row::{Row, Tried, stream};
 use super::trouble::Trouble;
 use crate::batch::{BadRun, PointResults, Runner};
+use crate::sweep::Seeds;
 
 const MEDIAN: Quantile = Quantile(500_000);
 
@@ -39,13 +40,14 @@ pub struct Latency {
 }
 
 impl Layout {
-    /// Makes the runs of the table, and those that confirm a change.
-    pub async fn report(&self, runner: &impl Runner) -> Result<Report, BadRun> {
-        let mut report = self.report_on(&self.failures(), say!("Trying each failure…"), runner).await?;
+    /// Makes the runs of the table, and those that confirm a change, each with all of these seeds.
+    pub async fn report(&self, seeds: &Seeds, runner: &impl Runner) -> Result<Report, BadRun> {
+        let mut report =
+            self.report_on(&self.failures(), seeds, say!("Trying each failure…"), runner).await?;
         if report.judgement() == Judgement::Fail {
             for layout in self.candidates().into_iter().filter(|layout| layout != self) {
                 let losses = Vec::from_iter(layout.losses());
-                let changed = layout.report_on(&losses, say!("Trying a change…"), runner).await?;
+                let changed = layout.report_on(&losses, seeds, say!("Trying a change…"), runner).await?;
                 report.remedies.extend(changed.judgement().is_pass().then_some(Remedy {
                     layout,
                     latency: changed.latency,
@@ -59,11 +61,12 @@ impl Layout {
     pub(super) async fn report_on(
         &self,
         failures: &[Failure],
+        seeds: &Seeds,
         purpose: &'static str,
         runner: &impl Runner,
     ) -> Result<Report, BadRun> {
         let cases = Vec::from_iter(failures.iter().flat_map(|failure| self.cases(*failure)));
-        let results = runner(purpose, self.batch(&cases)).await;
+        let results = runner(purpose, self.batch(&cases, seeds)).await;
         let all = Vec::from_iter(cases.into_iter().zip(&results.points));
         let mut rows = Vec::new();
         let site_of = |failure: &Failure| {

@@ -23,7 +23,7 @@ fn spoiled(layout: &Layout, failures: &[Failure], spoil: fn(&mut Sample)) -> Res
         }
         results
     };
-    finish(layout.report_on(failures, "", &runner))
+    finish(layout.report_on(failures, &"1..4".parse().unwrap(), "", &runner))
 }
 
 fn report(item: &str, failures: &[Failure]) -> Report {

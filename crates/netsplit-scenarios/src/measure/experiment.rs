@@ -15,15 +15,21 @@ const LISTED: usize = 5;
 /// A clause for each order that has not been carried out, each fault without effect or before the load, and each
 /// property that gave up.
 pub fn shortfalls(run: &dyn Run) -> Vec<String> {
-    let mut all =
-        Vec::from_iter(run.operator().orders().iter().filter_map(|order| of_order(run, order)).take(LISTED));
-    all.extend(without_effect(run));
+    let mut all = undone(run);
     all.extend(before_load(run));
     for (index, property) in (0..).zip(run.about().properties) {
         if let CheckStatus::NotChecked(_) = run.check_status(index) {
             all.push(say!("“{title}” not checked", title = property.title));
         }
     }
+    all
+}
+
+/// A clause for each order that has not been carried out, and each fault without effect.
+pub fn undone(run: &dyn Run) -> Vec<String> {
+    let mut all =
+        Vec::from_iter(run.operator().orders().iter().filter_map(|order| of_order(run, order)).take(LISTED));
+    all.extend(without_effect(run));
     all
 }
 

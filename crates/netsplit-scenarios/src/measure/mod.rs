@@ -17,6 +17,7 @@ mod outage;
 pub mod query;
 mod recovery;
 mod series;
+mod servers;
 mod summary;
 mod unobserved;
 mod unsettled;
@@ -27,9 +28,7 @@ use std::ops::Range;
 
 use netsplit_sim::availability::Availability;
 use netsplit_sim::describe::graph::Graph;
-use netsplit_sim::describe::graph::MapRun;
 use netsplit_sim::id::NodeId;
-use netsplit_sim::load::Load;
 use netsplit_sim::run::Run;
 use netsplit_sim::telemetry::{Group, InFlight, Interval, Telemetry};
 use netsplit_sim::time::SimTime;
@@ -41,7 +40,9 @@ pub use named::{Measure, Unit, UnknownMeasure};
 pub use outage::Outage;
 pub use recovery::Recovery;
 pub use series::{Sample, series};
+pub use servers::ServerLoads;
 pub use summary::Summary;
+pub use unsettled::SHORTEST_FAULT;
 
 /// A time after every run.
 const NEVER: SimTime = SimTime(u64::MAX);
@@ -138,8 +139,9 @@ pub struct Measurements {
     availability: Availability,
     in_flight: Vec<InFlight>,
     faults: Vec<FaultPeriod>,
-    /// Of the servers that have a service time.
-    loads: Vec<(NodeId, Load)>,
+    loads: ServerLoads,
+    /// Those at the ends of the queries' [windows](query::Query::window).
+    earlier_loads: Vec<(SimTime, ServerLoads)>,
     /// The end of the warm-up that the scenario asks for.
     warm_up: Option<SimTime>,
     load_start: Option<SimTime>,
@@ -149,18 +151,24 @@ pub struct Measurements {
 impl Measurements {
     /// Measures a run at its cursor.
     pub fn of(run: &dyn Run) -> Self {
-        let (usage, in_flight) = (run.map().map(MapRun::usage).unwrap_or_default(), run.requests_in_flight());
-        let load = |id: NodeId| run.load(id).or_else(|| Load::of_usage(usage.get(usize::from(id.index()))?));
+        let in_flight = run.requests_in_flight();
         Self {
             telemetry: run.telemetry(),
             availability: Availability::with(run, &in_flight),
             in_flight,
             faults: faults::faults(run),
-            loads: run.topology().servers().filter_map(|id| Some((id, load(id)?))).collect(),
+            loads: ServerLoads::of(run),
+            earlier_loads: Vec::new(),
             warm_up: run.extension().end_of_warm_up(run.until()),
             load_start: experiment::load_start(run),
             now: run.now(),
         }
+    }
+
+    /// Adds the servers' loads at earlier times, of which a run keeps no record.
+    #[must_use]
+    pub fn with_earlier_loads(self, earlier_loads: Vec<(SimTime, ServerLoads)>) -> Self {
+        Self { earlier_loads, ..self }
     }
 
     /// What each client has seen.

@@ -9,6 +9,7 @@ use netsplit_sim::time::SimTime;
 use netsplit_words::{say, told, word};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
+use super::servers::{ServerLoads, Work};
 use super::summary::seconds;
 use super::{Measurements, Period, Recovery, Selection, Summary};
 
@@ -34,8 +35,8 @@ enum Source {
     Requests(fn(&Summary) -> Option<f64>),
     Outage,
     Recovery(fn(Recovery) -> Option<f64>),
-    /// The busiest server, over the whole run.
-    Server(fn(&Load, f64) -> Option<f64>),
+    /// The busiest server, and the nanoseconds that were measured.
+    Server(fn(&Work, f64) -> Option<f64>),
     Dropped,
 }
 
@@ -111,14 +112,28 @@ impl Measure {
     /// Its value for one server's load up to `now`, if it is a measure of servers.
     pub fn of_server(self, load: &Load, now: SimTime) -> Option<f64> {
         match self.source {
-            Source::Server(value) => value(load, now.0 as f64),
+            Source::Server(value) => value(&Work::new(load, now.since(SimTime::ZERO)), now.0 as f64),
             Source::Dropped => Some(load.dropped as f64),
             _ => None,
         }
     }
 
+    /// Its value for the selected servers, if it is a measure of servers.
+    pub(super) fn of_servers(self, loads: &ServerLoads, selection: &Selection) -> Option<f64> {
+        let is_selected = |id| selection.servers.as_ref().is_none_or(|servers| servers.contains(id));
+        let all = loads.servers.iter().filter(|(id, _)| is_selected(id)).map(|(_, work)| work);
+        match self.source {
+            Source::Server(value) => value(
+                all.max_by(|one, other| one.utilisation.total_cmp(&other.utilisation))?,
+                loads.span.0 as f64,
+            ),
+            Source::Dropped => all.map(|work| work.dropped as f64).reduce(|sum, own| sum + own),
+            _ => None,
+        }
+    }
+
     /// Whether it is about servers. Those of a dead cluster are idle, and have no queue.
-    pub(super) fn is_of_servers(self) -> bool {
+    pub fn is_of_servers(self) -> bool {
         matches!(self.source, Source::Server(_) | Source::Dropped)
     }
 
@@ -165,7 +180,8 @@ impl<'de> Deserialize<'de> for Measure {
 }
 
 impl Measure {
-    pub(super) fn is_outage(self) -> bool {
+    /// Whether it is the length of the longest outage.
+    pub fn is_outage(self) -> bool {
         matches!(self.source, Source::Outage)
     }
 }
@@ -176,33 +192,35 @@ impl Measurements {
     /// recover is infinite if the system has not recovered.
     pub fn value(&self, measure: Measure, selection: &Selection, period: Period) -> Option<f64> {
         let fault = period.fault();
-        let is_selected = |id| selection.servers.as_ref().is_none_or(|servers| servers.contains(id));
-        let loads = self.loads.iter().filter(|(id, _)| is_selected(id)).map(|(_, load)| load);
         match measure.source {
             Source::Outage => {
                 let length = self.outage(selection, fault).map_or(0.0, |outage| seconds(outage.length));
                 self.streams(selection).next().map(|_| length)
             }
-            Source::Recovery(value) => {
-                value(self.worst_recovery(selection, fault.or(self.faults.len().checked_sub(1))?))
-            }
-            Source::Server(value) => {
-                value(loads.max_by_key(|load| load.utilisation_ppm())?, self.now.0 as f64)
-            }
-            Source::Dropped => loads.map(|load| load.dropped as f64).reduce(|sum, own| sum + own),
+            Source::Recovery(value) => value(self.recovery_in(selection, period)?),
+            Source::Server(_) | Source::Dropped => measure.of_servers(&self.loads, selection),
             _ => measure.of_summary(&self.summary(selection, period)),
         }
     }
 
-    /// The same for a threshold: a failed request is infinitely slow, and an outage that is not over is infinitely
-    /// long.
+    /// The same for a threshold: a failed request is infinitely slow, an outage that is not over is infinitely
+    /// long, and a system that stays slow has not recovered.
     pub fn strict_value(&self, measure: Measure, selection: &Selection, period: Period) -> Option<f64> {
         let is_down = || self.streams(selection).any(|stream| stream.open.is_some());
         match measure.source {
             _ if measure.is_latency() => measure.strict_of_summary(&self.summary(selection, period)),
             Source::Outage if is_down() => Some(f64::INFINITY),
+            Source::Recovery(value) => match self.recovery_in(selection, period)? {
+                Recovery::Slower(_) => value(Recovery::Never),
+                recovery => value(recovery),
+            },
             _ => self.value(measure, selection, period),
         }
+    }
+
+    /// The recovery from the period's fault, or else from the last one.
+    pub(super) fn recovery_in(&self, selection: &Selection, period: Period) -> Option<Recovery> {
+        Some(self.worst_recovery(selection, period.fault().or(self.faults.len().checked_sub(1))?))
     }
 }
 
@@ -218,21 +236,21 @@ fn has_recovered(recovery: Recovery) -> Option<f64> {
     time_to_recover(recovery).map(|time| f64::from(u8::from(time.is_finite())))
 }
 
-fn utilisation(load: &Load, _: f64) -> Option<f64> {
-    Some(f64::from(load.utilisation_ppm()) / 1e6)
+fn utilisation(work: &Work, _: f64) -> Option<f64> {
+    Some(work.utilisation)
 }
 
-/// Little's law, over a run of this many nanoseconds.
-fn queue_length(load: &Load, nanos: f64) -> Option<f64> {
-    (nanos > 0.0).then(|| load.waited.0 as f64 / nanos)
+/// Little's law, over this many nanoseconds.
+fn queue_length(work: &Work, nanos: f64) -> Option<f64> {
+    (nanos > 0.0).then(|| work.waited.0 as f64 / nanos)
 }
 
-fn share_waiting(load: &Load, _: f64) -> Option<f64> {
-    (load.begun > 0).then(|| load.delayed as f64 / load.begun as f64)
+fn share_waiting(work: &Work, _: f64) -> Option<f64> {
+    (work.begun > 0).then(|| work.delayed as f64 / work.begun as f64)
 }
 
-fn mean_wait(load: &Load, _: f64) -> Option<f64> {
-    (load.begun > 0).then(|| seconds(load.waited) / load.begun as f64)
+fn mean_wait(work: &Work, _: f64) -> Option<f64> {
+    (work.begun > 0).then(|| seconds(work.waited) / work.begun as f64)
 }
 
 /// A name that no measure has.

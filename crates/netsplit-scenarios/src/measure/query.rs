@@ -16,6 +16,9 @@ pub struct Query {
     pub measures: Vec<Measure>,
     /// Whether their outage and recovery are wanted in full.
     pub with_disruption: bool,
+    /// The first and the last moment that measures of servers cover; `None` for the whole run. Whoever makes the run
+    /// must stop at both, for [`Measurements::with_earlier_loads`].
+    pub window: Option<[SimTime; 2]>,
 }
 
 impl Query {
@@ -26,7 +29,15 @@ impl Query {
             period: Period::Whole,
             measures: measures.to_vec(),
             with_disruption: false,
+            window: None,
         }
+    }
+
+    /// Measures servers only while a fault lasts. Its end is left out, since a restart erases a server's figures.
+    #[must_use]
+    pub fn with_servers_during(self, from: SimTime, to: SimTime) -> Self {
+        let is_needed = self.measures.iter().any(|measure| measure.is_of_servers());
+        Self { window: is_needed.then_some([from, SimTime(to.0.saturating_sub(1)).max(from)]), ..self }
     }
 }
 
@@ -98,7 +109,13 @@ impl Measurements {
             }
         };
         let summary = self.summary(selection, period);
+        let loads_at = |time| self.earlier_loads.iter().find(|(at, _)| *at == time).map(|(_, loads)| loads);
+        let loads = query.window.map(|[from, to]| Some(loads_at(to)?.since(loads_at(from)?)));
         let value = |&measure: &Measure| {
+            if let Some(loads) = loads.as_ref().filter(|_| measure.is_of_servers()) {
+                let value = loads.as_ref().and_then(|loads| measure.of_servers(loads, selection));
+                return Value::new(value, value);
+            }
             if measure.is_of_summary() {
                 let at_worst = measure.strict_of_summary(&summary.at_worst());
                 return Value::of([
@@ -114,7 +131,7 @@ impl Measurements {
         };
         let values = query.measures.iter().map(value).collect();
         let disruption = query.with_disruption.then(|| {
-            let recovery = period.fault().or(last).map(|fault| self.worst_recovery(selection, fault));
+            let recovery = self.recovery_in(selection, period);
             (self.outage(selection, period.fault()), recovery.unwrap_or(Recovery::Unknown))
         });
         let has_untested_fault = self.has_untested_fault(selection, period);

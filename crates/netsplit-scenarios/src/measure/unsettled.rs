@@ -7,7 +7,7 @@ use netsplit_sim::time::{SimDuration, SimTime};
 use super::{FaultPeriod, Measurements, Period, Selection};
 
 /// A shorter fault cannot cause an outage by itself, and may well fall between two requests.
-pub(super) const SHORTEST_FAULT: SimDuration = SimDuration::from_millis(100);
+pub const SHORTEST_FAULT: SimDuration = SimDuration::from_millis(100);
 
 impl Measurements {
     /// The start of the latest fault that lasts. One that begins as the run ends is no part of it.

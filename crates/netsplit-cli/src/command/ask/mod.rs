@@ -1,12 +1,14 @@
 //! `netsplit ask`: summarizes how requests fared before, during and after a fault, for people or for programs.
 
 mod data;
+mod requirements;
 mod text;
 
 use std::io::Write;
 
 use anyhow::{Result, ensure};
 use netsplit_explore::batch::{Batch, PointResults, Probe, Task, Trial};
+use netsplit_explore::sweep::Seeds;
 use netsplit_scenarios::link::{self, Opened, Position};
 use netsplit_scenarios::measure::Measure;
 use netsplit_scenarios::measure::query::Query;
@@ -22,6 +24,7 @@ use crate::exit::Exit;
 use crate::requirement::{Checked, Requirement};
 use crate::target::Target;
 use crate::{driver, source};
+use requirements::Requirements;
 
 /// Everything that is printed.
 struct Answer<'a> {
@@ -30,7 +33,7 @@ struct Answer<'a> {
     question: Question,
     /// A question for each row of the table.
     cells: Vec<Question>,
-    /// It has an aggregate for each cell, and a last one for the requirements.
+    /// It has an aggregate for each cell, and then those of the requirements.
     results: PointResults,
     report: Report,
     checked: Vec<(&'a Requirement, Checked)>,
@@ -39,7 +42,8 @@ struct Answer<'a> {
 }
 
 pub(super) fn ask(arguments: &AskArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
-    let mut opened = source::open_timed(&arguments.what, &arguments.set, err)?;
+    let open = if arguments.require.is_empty() { source::open_timed } else { source::open_design };
+    let mut opened = open(&arguments.what, &arguments.set, err)?;
     if opened.versus.is_some() {
         writeln!(err, "netsplit: this link compares two runs; the answer is for the first")?;
     }
@@ -52,15 +56,16 @@ pub(super) fn ask(arguments: &AskArguments, out: &mut dyn Write, err: &mut dyn W
     let (cells, until) = (answers.cells(&question), run.now());
     let mut link = link::share(&opened.record, &Position::of(&*run), &[]);
     link.ask(question.to_string());
-    let probe = Probe { until, queries: queries(arguments, &answers, &question, &cells), checks: None };
+    let requirements = Requirements::new(arguments, &question, &answers)?;
+    let queries = [queries(arguments, &answers, &cells), requirements.queries(&answers, until)].concat();
+    let probe = Probe { until, queries, checks: None };
     let results = measure(arguments, Task { record: opened.record.clone(), probe }, run)?;
     if let Some(reason) = results.stopped() {
         writeln!(err, "netsplit: {reason}")?;
         return Ok(Exit::of_run(false, false));
     }
     let report = Report::new(&cells, &results.aggregates, results.shortfalls.clauses());
-    let checked =
-        arguments.require.iter().map(|it| (it, it.check(&results.aggregates[cells.len()]))).collect();
+    let checked = requirements.check(&results, &opened.record);
     let answer = Answer { answers, question, cells, results, report, checked, until, link: link.to_string() };
 
     if arguments.json {
@@ -70,27 +75,29 @@ pub(super) fn ask(arguments: &AskArguments, out: &mut dyn Write, err: &mut dyn W
     } else {
         text::write(&answer, &opened.record, graph.as_deref(), arguments.link, out)?;
     }
-    conclude(&answer, err)
+    Ok(conclude(arguments, &answer, err)?.with(Exit::of_settings(&opened.record)))
 }
 
-fn queries(
-    arguments: &AskArguments,
-    answers: &Answers,
-    question: &Question,
-    cells: &[Question],
-) -> Vec<Query> {
+fn queries(arguments: &AskArguments, answers: &Answers, cells: &[Question]) -> Vec<Query> {
     // Only programs get all measures, and those of a summary need no value for each run.
     let is_needed = |measure: &Measure| (arguments.json || arguments.csv) && !measure.is_of_summary();
     let measures = Vec::from_iter(Measure::ALL.iter().copied().filter(is_needed));
-    let of_cells = cells.iter().map(|cell| Query { measures: measures.clone(), ..answers.query(cell) });
-    let measures = arguments.require.iter().map(|requirement| requirement.measure).collect();
-    of_cells.chain([Query { measures, with_disruption: false, ..answers.query(question) }]).collect()
+    cells.iter().map(|cell| Query { measures: measures.clone(), ..answers.query(cell) }).collect()
 }
 
-/// Measures the seeds that were asked for, or else the task's own run at its cursor.
+/// Measures the seeds that were asked for or that a requirement needs, or else the task's own run at its cursor.
 fn measure(arguments: &AskArguments, task: Task, run: Box<dyn Run>) -> Result<PointResults> {
-    if let Some(seeds) = &arguments.seeds {
-        let mut results = driver::results(&Batch::new(vec![task], seeds.clone())).points.remove(0);
+    let own = task.record.scenario.seed;
+    let needs_seeds = !arguments.require.is_empty() && arguments.seeds.seed.is_none();
+    // The run at hand has passed the windows already.
+    let needs_replay = task.probe.queries.iter().any(|query| query.window.is_some());
+    let seeds = match &arguments.seeds.seeds {
+        None if needs_seeds => Some(Seeds::usual(own)),
+        None if needs_replay => Some(Seeds::only(own)),
+        named => named.clone(),
+    };
+    if let Some(seeds) = seeds {
+        let mut results = driver::results(&Batch::new(vec![task], seeds)).points.remove(0);
         return results.invalid.take().map_or(Ok(results), |error| Err(error.into()));
     }
     let mut results = PointResults::new(&task.probe);
@@ -106,7 +113,7 @@ fn set_up(arguments: &AskArguments, opened: &mut Opened, err: &mut dyn Write) ->
     for warning in system.apply(&mut opened.record)? {
         writeln!(err, "netsplit: {warning}")?;
     }
-    opened.record.set_seed(arguments.seed.unwrap_or(given.scenario.seed));
+    opened.record.set_seed(arguments.seeds.seed.unwrap_or(given.scenario.seed));
     if opened.record != given && opened.position.step.is_some() {
         opened.position = opened.position.by_time();
     }
@@ -129,7 +136,7 @@ fn set_up(arguments: &AskArguments, opened: &mut Opened, err: &mut dyn Write) ->
 
 /// The question in the link, with command-line options taking precedence.
 fn question(arguments: &AskArguments, answers: &Answers) -> Result<Question> {
-    // A threshold that saw only the last fault would miss trouble at any other time.
+    // Programs and thresholds must not miss trouble outside the last fault.
     let is_whole = (arguments.json || !arguments.require.is_empty()) && arguments.fault_number.is_none();
     let default = if is_whole { "whole" } else { "during" };
     let words = [
@@ -158,26 +165,29 @@ fn question(arguments: &AskArguments, answers: &Answers) -> Result<Question> {
     Ok(nearest)
 }
 
-fn conclude(answer: &Answer<'_>, err: &mut dyn Write) -> Result<Exit> {
+fn conclude(arguments: &AskArguments, answer: &Answer<'_>, err: &mut dyn Write) -> Result<Exit> {
     if answer.results.has_violation() {
         writeln!(err, "netsplit: a property of the protocol was violated; `netsplit sweep` shows which one")?;
     }
     let failed = |operations| answer.answers.figures(&Question { operations, ..answer.question }).unanswered;
     let others = failed(Operations::All) - failed(answer.question.operations);
-    if others > 0 && !answer.checked.is_empty() {
+    if others > 0 && arguments.of.is_some() && !answer.checked.is_empty() {
         let kind = answer.question.operations.title().to_lowercase();
         writeln!(
             err,
-            "netsplit: the requirements cover only {kind}, and {others} other requests failed; add --of all"
+            "netsplit: the requirements cover only {kind}, and {others} other requests failed; leave out --of"
         )?;
     }
     let limits_outage = answer.checked.iter().any(|(requirement, _)| requirement.measure.name() == "outage");
-    if limits_outage && matches!(answer.question.phase, Phase::Before | Phase::After) {
+    if limits_outage
+        && arguments.when.is_some()
+        && matches!(answer.question.phase, Phase::Before | Phase::After)
+    {
         writeln!(err, "netsplit: outage has no phases; it covers the fault and the time up to the next one")?;
     }
     let unmet = Vec::from_iter(answer.checked.iter().filter(|(_, checked)| !checked.is_met()));
-    for (_, checked) in &unmet {
-        writeln!(err, "netsplit: {}", checked.sentence)?;
+    for (requirement, checked) in &unmet {
+        writeln!(err, "netsplit: {}", checked.sentence(requirement))?;
     }
     Ok(Exit::of_run(answer.results.has_violation() || !unmet.is_empty(), true))
 }

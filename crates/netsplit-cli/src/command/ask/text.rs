@@ -26,7 +26,7 @@ pub(super) fn write(
     let mut notes = Vec::from_iter(placement(record, graph));
     notes.extend(answers.notes(report));
     let met = answer.checked.iter().filter(|(_, checked)| checked.is_met());
-    notes.extend(met.map(|(_, checked)| format!("{}.", checked.sentence)));
+    notes.extend(met.map(|(requirement, checked)| format!("{}.", checked.sentence(requirement))));
     notes.extend(with_link.then(|| answer.link.clone()));
     if notes.is_empty() { Ok(()) } else { writeln!(out, "\n{}", notes.join("\n")) }
 }

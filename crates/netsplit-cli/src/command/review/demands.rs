@@ -6,66 +6,42 @@ use netsplit_explore::batch::Runner;
 use netsplit_explore::review::{Impact, Report, Review};
 use netsplit_scenarios::measure::Recovery;
 use netsplit_scenarios::pausing::finish;
+use netsplit_view::metrics::answers::Operations;
 
 use crate::arguments::Demand;
+use crate::requirement::{Checked, Scope};
 
-/// The verdict on one requirement.
-pub(super) struct Judged {
-    pub(super) judgement: Judgement,
-    /// Why it is no pass.
-    pub(super) reason: String,
-}
-
-impl Judged {
-    fn new(judgement: Judgement, reason: &str) -> Self {
-        Self { judgement, reason: reason.to_owned() }
-    }
-
-    fn failed(reason: &str) -> Self {
-        Self::new(Judgement::Fail, reason)
-    }
-
-    /// It passes if so many runs could have violated it; `lack` says why there may be none.
-    fn unviolated(runs: usize, lack: &str) -> Self {
-        Self::new(Judgement::unviolated(Evidence::Checks(runs as u64)), lack)
-    }
-
-    /// `no-single-point is not met: see “db crashes”`; `None` for a pass.
-    pub(super) fn complaint(&self, demand: &str) -> Option<String> {
-        let verdict = if self.judgement == Judgement::Fail { "is not met" } else { "is inconclusive" };
-        (!self.judgement.is_pass()).then(|| format!("{demand} {verdict}: {}", self.reason))
-    }
-}
+const NO_FAULT: &str = "no fault was tried";
 
 pub(super) fn judge(
     demand: &Demand,
     review: &Review,
     report: &Report,
     runner: &impl Runner,
-) -> Result<Judged> {
+) -> Result<Checked> {
     let own = by_itself(demand, review, report, runner)?;
     Ok(if own.judgement == Judgement::Fail {
         own
     } else if !report.is_healthy {
-        Judged::failed("the map fails even without a fault")
+        failed("the map fails even without a fault")
     } else if !report.is_conclusive {
-        Judged::unviolated(0, "a route has too few requests; raise --rate")
+        unviolated(0, "a route has too few requests; raise --rate")
     } else {
-        own
+        let unfinished = report.runs().iter().find_map(|run| run.problem.as_deref());
+        own.unless(report.ignored.first().map(|_| "the runs have ignored a setting")).unless(unfinished)
     })
 }
 
-fn by_itself(demand: &Demand, review: &Review, report: &Report, runner: &impl Runner) -> Result<Judged> {
-    let see = |impact: &Impact| format!("see “{}”", impact.case.title());
-    let none_is = |is_bad: fn(&Impact) -> bool, is_possible: bool, lack: &str| match report
-        .impacts
-        .iter()
-        .find(|impact| is_bad(impact))
-    {
-        Some(impact) => Judged::failed(&see(impact)),
-        None => Judged::unviolated(if is_possible { report.impacts.len() } else { 0 }, lack),
+fn by_itself(demand: &Demand, review: &Review, report: &Report, runner: &impl Runner) -> Result<Checked> {
+    let see = |is_meant: fn(&Impact) -> bool| {
+        // A row of the table is easier to find than another run.
+        let run = report.impacts.iter().chain(report.runs()).find(|run| is_meant(run))?;
+        Some(format!("see “{}” with the seed {}", run.case.title(), run.case.seed))
     };
-    const NO_FAULT: &str = "no fault was tried";
+    let none_is = |is_bad: fn(&Impact) -> bool, is_possible: bool, lack: &str| match see(is_bad) {
+        Some(place) => failed(&place),
+        None => unviolated(if is_possible { report.runs().len() } else { 0 }, lack),
+    };
     Ok(match demand {
         Demand::NoSinglePoint => none_is(Impact::is_single_point, true, NO_FAULT),
         Demand::NoDataLoss => none_is(
@@ -77,29 +53,58 @@ fn by_itself(demand: &Demand, review: &Review, report: &Report, runner: &impl Ru
             none_is(Impact::charges_twice, review.charges(report), "no write reaches a part that charges")
         }
         Demand::Recovers => {
-            none_is(|it| matches!(it.recovery, Recovery::Never | Recovery::Unknown), true, NO_FAULT)
+            let unknown = see(|run| run.recovery == Recovery::Unknown)
+                .map(|place| format!("a run cannot tell whether the map recovered; {place}"));
+            none_is(Impact::never_recovers, true, NO_FAULT).unless(unknown.as_deref())
         }
-        Demand::Threshold(limit) => {
-            let singles = report.impacts.iter().filter(|impact| impact.case.is_single());
-            let each = Vec::from_iter(singles.map(|impact| (limit.check(&impact.during).judgement, impact)));
-            let worst = Judgement::of_all(each.iter().map(|(judgement, _)| *judgement));
-            match each.iter().find(|(judgement, _)| *judgement == worst) {
-                Some((_, impact)) => Judged::new(worst, &see(impact)),
-                None => Judged::new(worst, "no fault of a single server was tried"),
+        Demand::Threshold(limit) => match &scopes(report)[..] {
+            [] => unviolated(0, "no fault of a single server was tried"),
+            scopes => limit.check(scopes),
+        },
+        Demand::Capacity(rate) => match report.capacity() {
+            None => {
+                unviolated(0, "no part has a limit, so the capacity is unknown; add a service with workers")
             }
-        }
-        Demand::Capacity(rate) => match &report.capacity {
-            None => Judged::unviolated(
-                0,
-                "no part has a limit, so the capacity is unknown; add a service with workers",
+            Some(_) if finish(review.carries(rate.per_second(), report, runner))? => unviolated(1, "").unless(
+                review.unknown_limits().map(|_| {
+                    "the capacity of a Raft or quorum cluster is not modelled; check the map with asynchronous \
+                     replication instead"
+                }),
             ),
-            Some(_) if finish(review.carries(rate.per_second(), report, runner))? => {
-                Judged::unviolated(1, "")
-            }
-            Some(capacity) => Judged::failed(&format!(
-                "no run has carried that rate; the busiest is {}",
+            Some(capacity) => failed(&format!(
+                "not every run has carried that rate; the busiest is {}",
                 capacity.bottleneck.title()
             )),
         },
     })
+}
+
+/// For each fault of a single server: all requests, the writes and the reads.
+fn scopes(report: &Report) -> Vec<Scope<'_>> {
+    let mut scopes = Vec::new();
+    for row in report.impacts.iter().filter(|row| row.case.is_single()) {
+        let runs = report.runs().iter().filter(|run| run.case.is_like(&row.case));
+        scopes.extend([Operations::All, Operations::Writes, Operations::Reads].map(|operations| {
+            let requests = runs.clone().map(|run| match operations {
+                Operations::All => &run.during,
+                Operations::Writes => &run.writes,
+                Operations::Reads => &run.reads,
+            });
+            Scope {
+                operations,
+                period: Some(format!("while “{}”", row.case.title())),
+                runs: requests.collect(),
+            }
+        }));
+    }
+    scopes
+}
+
+fn failed(reason: &str) -> Checked {
+    Checked::new(Judgement::Fail, reason)
+}
+
+/// It passes if so many runs could have violated it; `lack` says why there may be none.
+fn unviolated(runs: usize, lack: &str) -> Checked {
+    Checked::new(Judgement::unviolated(Evidence::Checks(runs as u64)), lack)
 }

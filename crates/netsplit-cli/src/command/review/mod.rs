@@ -7,10 +7,11 @@ use std::io::Write;
 
 use anyhow::Result;
 use netsplit_explore::review::Review;
+use netsplit_explore::sweep::Seeds;
 use netsplit_scenarios::pausing::finish;
 
 use crate::arguments::ReviewArguments;
-use crate::driver::{self, runner};
+use crate::driver::runner;
 use crate::exit::Exit;
 use crate::{diagnostics, source};
 use output::Output;
@@ -21,8 +22,8 @@ pub(super) fn review(arguments: &ReviewArguments, out: &mut dyn Write, err: &mut
         diagnostics::remarks(&arguments.set.replaced_by("--rate", &["rate"]), err)?;
         record.set_rate(rate);
     }
-    record.set_seed(arguments.seed.unwrap_or(record.scenario.seed));
-    let review = Review::new(&record)?;
+    let seeds = arguments.seeds.named().unwrap_or_else(|| Seeds::usual(record.scenario.seed));
+    let review = Review::new(&record)?.with_seeds(seeds);
     let report = match finish(review.report(&runner())) {
         Ok(report) => report,
         Err(reason) => {
@@ -32,7 +33,7 @@ pub(super) fn review(arguments: &ReviewArguments, out: &mut dyn Write, err: &mut
     };
     let wanted = arguments.serve.zip(arguments.p99);
     let sizing = wanted.map(|(rate, limit)| review.sizing(&report, rate, limit)).transpose()?;
-    let size = sizing.as_ref().and_then(|sizing| sizing.answer(&driver::results(&sizing.batch())));
+    let size = sizing.map(|sizing| finish(sizing.answer(review.seeds(), &runner())));
     let checked = arguments
         .require
         .iter()
@@ -51,10 +52,12 @@ pub(super) fn review(arguments: &ReviewArguments, out: &mut dyn Write, err: &mut
             "netsplit: the links are relative; to paste them elsewhere, add --page with your page's address"
         )?;
     }
-    let breaches = Vec::from_iter(checked.iter().filter_map(|(text, judged)| judged.complaint(text)));
-    for breach in &breaches {
-        writeln!(err, "netsplit: {breach}")?;
+    let breaches = Vec::from_iter(checked.iter().filter(|(_, checked)| !checked.is_met()));
+    for (text, checked) in &breaches {
+        writeln!(err, "netsplit: {}", checked.sentence(text))?;
     }
-    let is_finished = report.impacts.iter().all(|impact| impact.problem.is_none());
-    Ok(Exit::of_run(!breaches.is_empty() || size.is_some_and(|size| !size.is_enough), is_finished))
+    let is_finished = report.runs().iter().all(|run| run.problem.is_none());
+    let is_modelled = report.ignored.is_empty() && (size.is_none() || review.unknown_limits().is_none());
+    let is_violated = !breaches.is_empty() || size.is_some_and(|size| !size.is_enough);
+    Ok(Exit::of_run(is_violated, is_finished && is_modelled))
 }

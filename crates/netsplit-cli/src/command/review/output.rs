@@ -10,13 +10,13 @@ use netsplit_scenarios::measure::Recovery;
 use netsplit_sim::time::SimDuration;
 use serde_json::{Value, json};
 
-use super::demands::Judged;
 use crate::columns;
+use crate::requirement::Checked;
 
 pub(super) struct Output<'a> {
     pub(super) review: &'a Review,
     pub(super) report: &'a Report,
-    pub(super) size: Option<&'a Verdict<'a>>,
+    pub(super) size: Option<&'a Verdict>,
     pub(super) page: &'a str,
 }
 
@@ -66,13 +66,13 @@ impl Output<'_> {
     }
 
     /// `checked` has each requirement with its verdict.
-    pub(super) fn json(&self, checked: &[(&str, Judged)]) -> Value {
+    pub(super) fn json(&self, checked: &[(&str, Checked)]) -> Value {
         let report = self.report;
         let size = self.size.map(|Verdict { candidate, is_enough, .. }| {
             let settings = Value::from_iter(candidate.settings.iter().cloned());
             json!({ "suffices": is_enough, "settings": settings, "link": self.link(&candidate.record) })
         });
-        let bottleneck = report.capacity.as_ref().map(|it| {
+        let bottleneck = report.capacity().map(|it| {
             json!({
                 "part": it.bottleneck.name,
                 "pool": it.bottleneck.pool,
@@ -82,13 +82,15 @@ impl Output<'_> {
             })
         });
         let remedies = report
-            .remedies
+            .remedies()
             .iter()
             .map(|it| json!({ "part": it.name, "changes": it.changes, "link": self.link(&it.record) }));
         let requirements =
-            checked.iter().map(|(text, Judged { judgement, .. })| json!({ "require": text, "met": judgement.is_pass(), "verdict": judgement.name() }));
+            checked.iter().map(|(text, Checked { judgement, .. })| json!({ "require": text, "met": judgement.is_pass(), "verdict": judgement.name() }));
         json!({
             "rate": self.review.rate(),
+            "seeds": report.seeds(),
+            "ignored": report.ignored,
             "healthy": report.is_healthy,
             "conclusive": report.is_conclusive,
             "single_points": report.single_points,
@@ -121,6 +123,7 @@ impl Output<'_> {
         };
         json!({
             "fault": case.fault,
+            "seed": case.seed,
             "target": case.name,
             "scope": if case.is_single() { "server" } else { case.part.map_or("region", |_| "part") },
             "failed": impact.during.pooled.failed_share(),

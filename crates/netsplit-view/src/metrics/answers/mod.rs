@@ -157,7 +157,7 @@ impl Answers {
         };
         // The phases before and after a fault share the disruption of the one during it.
         let with_disruption = matches!(question.phase, Phase::During | Phase::Whole);
-        Query { selection: self.selection(question), period, measures: Vec::new(), with_disruption }
+        Query { selection: self.selection(question), period, with_disruption, ..Query::whole(&[]) }
     }
 
     fn selection(&self, question: &Question) -> Selection {

@@ -4,13 +4,13 @@ mod state;
 
 use std::cell::RefCell;
 
-use netsplit_explore::review::{Impact, Report, Review};
+use netsplit_explore::review::{Case, Impact, Report, Review};
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_sim::time::SimTime;
 use netsplit_words::{say, word};
 use yew::prelude::{Component, Context, Html, Properties, SubmitEvent, classes, html};
 
-use super::runs::{progress, refusal};
+use super::runs::{progress, refining, refusal};
 use crate::state::model::map_editing::MapAction;
 use crate::state::msg::Msg;
 use crate::state::stage_contract::AppHandle;
@@ -43,7 +43,7 @@ enum Action {
     Rate(String),
     Limit(String),
     Size,
-    OpenRow(usize),
+    OpenRow(Case),
     OpenSize,
 }
 
@@ -58,8 +58,8 @@ impl Component for ReviewDialog {
             let kept = ctx.props().app.kept::<LastReview>().take();
             let kept = kept.filter(|kept| kept.review.covers(&review));
             let mut reviewed = kept.unwrap_or_else(|| Reviewed::new(review));
-            reviewed.rounds.advance();
-            resume(ctx, &mut reviewed);
+            reviewed.advance();
+            resume(ctx, &reviewed);
             reviewed
         });
         Self { reviewed, rate: "1000".to_owned(), limit: "250".to_owned() }
@@ -73,7 +73,7 @@ impl Component for ReviewDialog {
     }
 
     fn destroy(&mut self, ctx: &Context<Self>) {
-        if let Ok(mut reviewed) = std::mem::replace(&mut self.reviewed, Err(String::new())) {
+        if let Ok(reviewed) = std::mem::replace(&mut self.reviewed, Err(String::new())) {
             reviewed.with_job(BatchJob::pause);
             ctx.props().app.kept::<LastReview>().replace(Some(reviewed));
         }
@@ -82,19 +82,22 @@ impl Component for ReviewDialog {
     fn update(&mut self, ctx: &Context<Self>, action: Action) -> bool {
         let (Ok(reviewed), app) = (&mut self.reviewed, &ctx.props().app) else { return false };
         match action {
-            Action::Progress if reviewed.size().is_some() => reviewed.with_job(BatchJob::cancel),
-            Action::Progress if reviewed.rounds.advance() => resume(ctx, reviewed),
+            Action::Progress if reviewed.advance() => resume(ctx, reviewed),
             Action::Rate(text) => self.rate = text,
             Action::Limit(text) => self.limit = text,
             Action::Size => {
                 reviewed.start_sizing(&self.rate, &self.limit);
+                reviewed.advance();
                 resume(ctx, reviewed);
             }
-            Action::OpenRow(row) if let Some(Ok(report)) = reviewed.report() => {
-                let impact = &report.impacts[row];
+            Action::OpenRow(case)
+                if let Some(Ok(report)) = reviewed.report()
+                    && let Some(impact) = report.impacts.iter().find(|row| row.case.is_like(&case)) =>
+            {
                 open(app, reviewed.review.record(&impact.case), reviewed.review.moment(impact));
             }
-            Action::OpenSize if let Some((record, _)) = reviewed.size() => {
+            Action::OpenSize if let Some(size) = reviewed.size() => {
+                let record = &size.candidate.record;
                 open(app, record.clone(), record.scenario.until);
             }
             Action::Progress | Action::OpenRow(_) | Action::OpenSize => {}
@@ -112,6 +115,7 @@ impl Component for ReviewDialog {
                 .unwrap_or_default(),
             Ok((reviewed, Some(Ok(report)))) => html! {
                 <>
+                    if !reviewed.rounds.is_done() { { seeds_done(report, &reviewed.review) } }
                     <div class="review-answer" role="status">
                         { for report.conclusions.iter().map(|sentence| html! { <p>{ sentence }</p> }) }
                         { lines(&report.details) }
@@ -136,33 +140,44 @@ impl ReviewDialog {
             event.prevent_default();
             Action::Size
         });
-        let answer = match (reviewed.size(), &reviewed.sizing) {
-            (Some((_, sentence)), _) => html! {
-                <><p>{ sentence }</p>{ button(ButtonStyle::Framed, say!("Use this size"), link.callback(|_| Action::OpenSize)) }</>
-            },
-            (_, Some(Ok((_, job)))) => progress(job),
-            (_, Some(Err(reason))) => refusal(reason),
-            (_, None) => Html::default(),
+        let found = reviewed.size().map(|size| {
+            let open =
+                button(ButtonStyle::Framed, say!("Use this size"), link.callback(|_| Action::OpenSize));
+            html! { <><p>{ &size.sentence }</p>{ open }</> }
+        });
+        let state = match &reviewed.sizing {
+            Some(Ok(sizing)) => sizing.with_round(|purpose, job| {
+                let words = if found.is_some() { say!("Trying more seeds…") } else { purpose };
+                refining(words, job.progress())
+            }),
+            Some(Err(reason)) => Some(refusal(reason)),
+            None => None,
         };
         html! {
             <form class="review-size" {onsubmit}>
                 { field(word!("Requests a second"), &self.rate, link.callback(Action::Rate)) }
                 { field(word!("p99 under, ms"), &self.limit, link.callback(Action::Limit)) }
                 <button type="submit" class={ButtonStyle::Framed.class()}>{ say!("How many instances?") }</button>
-                <div role="status">{ answer }</div>
+                <div role="status">{ found }{ state }</div>
             </form>
         }
     }
 }
 
-fn resume(ctx: &Context<ReviewDialog>, reviewed: &mut Reviewed) {
+fn resume(ctx: &Context<ReviewDialog>, reviewed: &Reviewed) {
     reviewed.with_job(|job| job.resume(ctx.link().callback(|()| Action::Progress)));
 }
 
+fn seeds_done(report: &Report, review: &Review) -> Html {
+    let (done, all) = (report.seeds(), review.seeds().count());
+    refining(&say!("So far: {done} of {all} seeds. The others may show worse.", done, all), (done, all))
+}
+
 fn table(ctx: &Context<ReviewDialog>, report: &Report) -> Html {
-    let row = |(number, impact): (usize, &Impact)| {
-        let ([case, others @ ..], onclick) =
-            (impact.cells(), ctx.link().callback(move |_| Action::OpenRow(number)));
+    let row = |impact: &Impact| {
+        let [case, others @ ..] = impact.cells();
+        let own = impact.case.clone();
+        let onclick = ctx.link().callback(move |_| Action::OpenRow(own.clone()));
         html! {
             <tr class={classes!((impact.is_single_point() || impact.is_lasting()).then_some("is-bad"))}>
                 <th scope="row"><button type="button" title={say!("Open its run")} {onclick}>{ case }</button></th>
@@ -174,7 +189,7 @@ fn table(ctx: &Context<ReviewDialog>, report: &Report) -> Html {
         <div class="map-table">
             <table>
                 <thead><tr>{ for Impact::headings().map(|heading| html! { <th scope="col">{ heading }</th> }) }</tr></thead>
-                <tbody>{ for report.impacts.iter().enumerate().map(row) }</tbody>
+                <tbody>{ for report.impacts.iter().map(row) }</tbody>
             </table>
         </div>
     }

@@ -9,6 +9,7 @@ use std::rc::Rc;
 
 use netsplit_explore::batch::BadRun;
 use netsplit_explore::sites::{Layout, Report, Witness};
+use netsplit_explore::sweep::Seeds;
 use netsplit_words::say;
 use yew::prelude::{Component, Context, Html, Properties, html};
 
@@ -46,13 +47,16 @@ impl Study {
         let subject = layout.clone();
         let rounds = layout.healthy_run().map(|healthy| {
             Rounds::new(healthy, async move |page| {
-                subject.report(&async |purpose, batch| page.run(purpose, batch).await).await
+                let runner = async |purpose, batch| page.run(purpose, batch).await;
+                let seeds = Seeds::default();
+                page.show(Ok(subject.report(&seeds.first_only(), &runner).await?));
+                subject.report(&seeds, &runner).await
             })
         });
         Self { layout, rounds, opened: None }
     }
 
-    /// `None` until all runs have ended.
+    /// `None` until the runs of the first seed have ended.
     fn report(&self) -> Option<Result<&Report, &BadRun>> {
         self.rounds
             .as_ref()
@@ -177,8 +181,8 @@ impl Component for SitesDialog {
                 { form::fields(layout, self.typed.as_ref(), &act) }
                 <servers::Servers layout={layout.clone()} typed={self.typed.clone()} act={act.clone()} />
                 <div class="sites-answer" role="status">{ answer }</div>
+                if self.problem.is_none() { { self.waiting(ctx) } }
                 if let Some(Ok(report)) = report { { table::details(report, &act) } }
-                if report.is_none() && self.problem.is_none() { { self.waiting(ctx) } }
             </>
         }
     }
@@ -209,7 +213,12 @@ impl SitesDialog {
             button(ButtonStyle::Framed, say!("Stop"), ctx.link().callback(|_| Action::Stop))
         };
         let row = |purpose, job: &mut _| {
-            let words = if self.is_stopped { say!("Stopped") } else { purpose };
+            let words = match (self.is_stopped, self.study.report()) {
+                (true, None) => say!("Stopped"),
+                (true, Some(_)) => say!("Stopped after the first seed"),
+                (false, None) => purpose,
+                (false, Some(_)) => say!("Trying more seeds…"),
+            };
             html! { <div class="sites-progress"><span>{ words }</span>{ progress(job) }{ control }</div> }
         };
         self.study.rounds.as_ref().ok().and_then(|rounds| rounds.with_round(row)).unwrap_or_default()

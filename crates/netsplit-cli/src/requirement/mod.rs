@@ -1,12 +1,19 @@
 //! A threshold for a measure: `p99<50ms`.
 
+mod checked;
+mod scope;
+
+use std::collections::BTreeSet;
 use std::fmt;
 use std::str::FromStr;
 
 use netsplit_checkers::evidence::{Doubt, Judgement};
-use netsplit_scenarios::measure::aggregate::Aggregate;
 use netsplit_scenarios::measure::{Measure, Unit};
 use netsplit_sim::time::SimDuration;
+use netsplit_view::metrics::answers::Operations;
+
+pub(crate) use checked::Checked;
+pub(crate) use scope::Scope;
 
 /// A measure, a comparison and a limit.
 #[derive(Clone, Debug)]
@@ -18,19 +25,12 @@ pub struct Requirement {
     limit: f64,
 }
 
-/// Whether some runs meet a requirement.
-#[derive(Debug, PartialEq)]
-pub(crate) struct Checked {
-    pub(crate) judgement: Judgement,
-    /// The worst value.
-    pub(crate) value: Option<f64>,
-    pub(crate) sentence: String,
-}
-
-impl Checked {
-    pub(crate) fn is_met(&self) -> bool {
-        self.judgement.is_pass()
-    }
+/// The verdict on one scope, for one seed or for all together.
+struct Finding<'a> {
+    scope: &'a Scope<'a>,
+    seed: Option<u64>,
+    value: Option<f64>,
+    judgement: Judgement,
 }
 
 impl FromStr for Requirement {
@@ -79,34 +79,84 @@ impl Requirement {
         if value == self.limit { self.allows_equal } else { (value < self.limit) == self.is_upper }
     }
 
-    /// Checks the strict value of each seed. All of them must meet the requirement, except that `recovered` is
-    /// itself a share of the seeds.
-    pub(crate) fn check(&self, runs: &Aggregate) -> Checked {
-        if self.measure.name() == "recovered" {
-            let seeds = runs.judge(self.measure, &|_| true);
-            let evidence = Judgement::of_all(seeds.iter().map(|(.., judgement)| *judgement));
-            let share = runs.estimate(self.measure).strict.filter(|_| evidence.is_pass());
-            let is_violated = share.is_some_and(|share| !self.allows(share));
-            return self.checked(share, if is_violated { Judgement::Fail } else { evidence }, "");
+    /// Checks the strict value of each seed in each scope. The worst decides.
+    pub(crate) fn check(&self, scopes: &[Scope<'_>]) -> Checked {
+        let scopes = self.relevant(scopes);
+        let mut findings = Vec::from_iter(scopes.iter().flat_map(|scope| self.findings(scope)));
+        if !scopes.iter().all(|scope| scope.is_brief()) {
+            findings.retain(|it| it.judgement.doubt().is_none() || !it.scope.is_brief());
         }
-        let seeds = runs.judge(self.measure, &|value| self.allows(value));
-        let badness = |(_, value, judgement): &(u64, Option<f64>, Judgement)| {
-            (judgement.severity(), value.map(|value| if self.is_upper { value } else { -value }))
+        let badness = |it: &Finding<'_>| {
+            (it.judgement.severity(), it.value.map(|value| if self.is_upper { value } else { -value }))
         };
-        let Some(&(seed, value, judgement)) =
-            seeds.iter().reduce(|one, other| if badness(other) > badness(one) { other } else { one })
+        let Some(worst) =
+            findings.iter().reduce(|one, other| if badness(other) > badness(one) { other } else { one })
         else {
-            return self.checked(None, Judgement::Inconclusive(Doubt::NothingToMeasure), "");
+            let judgement = Judgement::Inconclusive(Doubt::NothingToMeasure);
+            return Checked::new(judgement, &self.found(None, judgement));
         };
-        let failing = seeds.iter().filter(|(.., judgement)| !judgement.is_pass()).count();
-        let detail = match seeds.len() {
-            1 => String::new(),
-            all => format!(" (in the worst seed, {seed}; {failing} of {all} seeds fail)"),
+        let seeds = |is_counted: fn(&Finding<'_>) -> bool| {
+            BTreeSet::from_iter(findings.iter().filter(|it| is_counted(it)).filter_map(|it| it.seed)).len()
         };
-        self.checked(value, judgement, &detail)
+        let (failing, all) = (seeds(|it| !it.judgement.is_pass()), seeds(|_| true));
+        let of_seeds = worst
+            .seed
+            .filter(|_| all > 1)
+            .map(|seed| format!("in the worst seed, {seed}; {failing} of {all} seeds fail"));
+        let place = Vec::from_iter(worst.scope.title().into_iter().chain(of_seeds)).join("; ");
+        let found = self.found(worst.value, worst.judgement);
+        let reason = if place.is_empty() { found } else { format!("{found} ({place})") };
+        Checked { judgement: worst.judgement, value: worst.value, reason }
     }
 
-    fn checked(&self, value: Option<f64>, judgement: Judgement, detail: &str) -> Checked {
+    /// The scopes that can add something for this measure.
+    fn relevant<'a>(&self, scopes: &'a [Scope<'a>]) -> Vec<&'a Scope<'a>> {
+        let has = |holds: &dyn Fn(&Scope<'_>) -> bool| scopes.iter().any(holds);
+        // Half of a rate must not be held to a limit on all of it, and servers have one load for both kinds.
+        let is_total = self.measure.unit() == Unit::PerSecond || self.measure.is_of_servers();
+        let has_all = has(&|it| it.operations == Operations::All);
+        // The longest outage of a run is that of its worst fault.
+        let skips_periods = self.measure.is_outage() && has(&|it| it.period.is_none());
+        let is_relevant = |scope: &&Scope<'_>| {
+            let is_sent = || has(&|it| it.operations == scope.operations && it.has_requests());
+            (scope.operations == Operations::All || !has_all || !is_total && is_sent())
+                && (scope.period.is_none() || !skips_periods)
+        };
+        scopes.iter().filter(is_relevant).collect()
+    }
+
+    /// One for each run, except that `recovered` is itself a share of the runs.
+    fn findings<'a>(&self, scope: &'a Scope<'a>) -> Vec<Finding<'a>> {
+        let is_share = self.measure.name() == "recovered";
+        let runs = scope.runs.iter().flat_map(|runs| {
+            let each = runs.judge(self.measure, &|value| is_share || self.allows(value)).into_iter();
+            each.map(move |(seed, value, judgement)| {
+                let judgement = judgement.unless(runs.load_stopped.is_some(), Doubt::Unfinished);
+                Finding { scope, seed: Some(seed), value, judgement }
+            })
+        });
+        // By chance, one seed may have no such request in a part of its run. The other seeds test that part.
+        let may_be_idle = scope.period.is_some() && scope.has_requests();
+        let runs = Vec::from_iter(
+            runs.filter(|it| !may_be_idle || it.judgement.doubt() != Some(Doubt::NothingSent)),
+        );
+        if !is_share {
+            return runs;
+        }
+        let evidence = Judgement::of_all(runs.iter().map(|it| it.judgement));
+        let recovered = runs.iter().filter(|it| it.value == Some(1.0)).count();
+        let value = evidence.is_pass().then(|| recovered as f64 / runs.len() as f64);
+        let is_violated = value.is_some_and(|share| !self.allows(share));
+        vec![Finding {
+            scope,
+            seed: None,
+            value,
+            judgement: if is_violated { Judgement::Fail } else { evidence },
+        }]
+    }
+
+    /// The value, and the doubt about it, as a clause.
+    fn found(&self, value: Option<f64>, judgement: Judgement) -> String {
         let name = self.measure.name();
         let found = match value {
             None => format!("there is nothing to measure for {name}"),
@@ -114,16 +164,11 @@ impl Requirement {
             Some(_) if self.measure.is_latency() => format!("{name} is infinite, since requests failed"),
             Some(_) => format!("{name} is infinite, since the system has not recovered"),
         };
-        let verdict = match judgement {
-            Judgement::Pass(_) => format!("is met: {found}"),
-            Judgement::Fail => format!("is not met: {found}"),
-            Judgement::Inconclusive(Doubt::NothingToMeasure) => format!("is inconclusive: {found}"),
-            Judgement::Inconclusive(doubt) if value.is_none() => {
-                format!("is inconclusive: {found}; {}", doubt.reason())
-            }
-            Judgement::Inconclusive(doubt) => format!("is inconclusive: {found}, but {}", doubt.reason()),
-        };
-        Checked { judgement, value, sentence: format!("{self} {verdict}{detail}") }
+        match judgement.doubt() {
+            None | Some(Doubt::NothingToMeasure) => found,
+            Some(doubt) if value.is_none() => format!("{found}; {}", doubt.reason()),
+            Some(doubt) => format!("{found}, but {}", doubt.reason()),
+        }
     }
 }
 
@@ -141,9 +186,10 @@ fn shown(value: f64, unit: Unit) -> String {
 
 #[cfg(test)]
 mod tests {
+    use netsplit_scenarios::measure::aggregate::Aggregate;
     use netsplit_scenarios::measure::query::{Query, Reading, Value};
 
-    use super::{Aggregate, Checked, Requirement, SimDuration};
+    use super::{Checked, Operations, Requirement, Scope, SimDuration};
 
     fn check(text: &str, values: &[Option<f64>]) -> Checked {
         let requirement: Requirement = text.parse().expect("a requirement");
@@ -153,7 +199,7 @@ mod tests {
             reading.summary.latencies.record(SimDuration::from_millis(1));
             runs.add(seed, reading);
         }
-        requirement.check(&runs)
+        requirement.check(&[Scope { operations: Operations::All, period: None, runs: vec![&runs] }])
     }
 
     #[test]
@@ -185,7 +231,7 @@ mod tests {
     #[test]
     fn the_worst_seed_decides_and_nothing_to_measure_fails() {
         assert_eq!(
-            check("p99<50ms", &[Some(0.01), Some(0.079), Some(0.06)]).sentence,
+            check("p99<50ms", &[Some(0.01), Some(0.079), Some(0.06)]).sentence("p99<50ms"),
             "p99<50ms is not met: p99 is 79 ms (in the worst seed, 1; 2 of 3 seeds fail)"
         );
         assert_eq!(check("goodput>5/s", &[Some(9.0), Some(6.0)]).value, Some(6.0));
