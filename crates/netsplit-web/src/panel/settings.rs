@@ -2,6 +2,7 @@
 
 use netsplit_scenarios::edit::code;
 use netsplit_scenarios::gallery::labs::Lab;
+use netsplit_scenarios::warnings::idle_flaws;
 use netsplit_sim::describe::Flaw;
 use netsplit_words::say;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -61,6 +62,7 @@ pub(super) fn SettingsPanel(props: &SettingsProps) -> Html {
                 }
                 if !scenario.flaws.is_empty() {
                     <p class="banner" role="note"><b>{ say!("Modified protocol.") }</b>{ say!("This is no longer what the paper describes.") }</p>
+                    { for idle_flaws(scenario).into_iter().map(|it| html! { <p class="soft" role="note">{ it }</p> }) }
                 }
                 <div class="form">
                     <fieldset class="lockable" disabled={model.closed(Lock::Flaws).is_some()}>
