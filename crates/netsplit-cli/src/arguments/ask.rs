@@ -82,7 +82,7 @@ but recovered is the share of the seeds that recover.
 Examples:
   netsplit ask --nodes 5 --regions 3 --apart 80ms --cut Frankfurt
   netsplit ask --preset aws --rate 100 --crash leader-region --seeds 0..100
-  netsplit ask --rate 800 --service-time 1ms --require 'p99<150ms' --require 'failed<0.1%'
+  netsplit ask --rate 400 --service-time 1ms --require 'p99<150ms' --require 'failed<0.1%'
   netsplit ask --rate 200 --pause leader --for 1s --every 5s --json
   netsplit ask raft/leader-crash --by-client
 
