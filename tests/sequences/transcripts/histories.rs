@@ -29,6 +29,9 @@ fn operations_are_read_as_people_print_them() {
         ("W(1) … R(2) -> R(1)", "W(1) R(2) R(1)"),
         ("W(x)1[0,2] Rx1[2,5] get(x) -> 1 [6, 8]", "W(x)1 R(x)1 R(x)1"),
         ("put(x,1) => ok[0,2] cas(x,1,2) -> true[3,5]", "W(x)1 cas(x,1,2) ok"),
+        ("W(x)नमस्ते R(x) नमस्ते put(क्ष, दो) Wx१", "W(x)नमस्ते R(x)नमस्ते W(क्ष)दो W(x)१"),
+        ("|--W(x)नमस्ते--| |--R(x)नमस्ते--|", "W(x)नमस्ते R(x)नमस्ते"),
+        ("--W(x)1---Rx1 -- get(x) -> -1 -->", "W(x)1 R(x)1 R(x)-1"),
         ("set(x,1) cas(x,1,2) -> false", "W(x)1 cas(x,1,2) false"),
         ("|--Wx1--|--Rx1--||-Wy2-| |  Ry2  | |--Rx--->", "W(x)1 R(x)1 W(y)2 R(y)2 R(x)"),
     ] {
@@ -51,10 +54,37 @@ fn two_bars_overlap_exactly_if_they_share_a_column() {
 }
 
 #[test]
+fn times_may_be_timestamps() {
+    holding("history; W(1)[1,1000000]; R(?)[1000000,1000001]; expect the read returns nil or 1");
+    let late = holding("history; W(1)[1,1800000000000000000]; R(?)[1800000000000000001,4000000000000000000]");
+    assert_eq!(history(&late).answers[0].values[0], Some(vec!["1".to_owned()]));
+    assert!(Figure::of(&late, 500.0).unwrap().diagram.width <= 500.0);
+}
+
+#[test]
+fn an_operation_on_a_timeline_lasts_for_the_columns_of_its_text() {
+    holding("history; P1: W(x)1 ------; P2: ---- R(x)? --; expect the read returns 1");
+    holding("history; P1: W(x)1 ------; P2: --- R(x)? ---; expect the read returns nil or 1");
+    holding("history; P1: W(x)1; P2: -------R(x)nil-->; expect not linearizable; expect sequential");
+}
+
+#[test]
+fn autocorrect_changes_no_verdict() {
+    let overlapping =
+        "history; C1: |--------Wx1--------|; C2:                   |-Rxnil-|; expect linearizable";
+    holding(overlapping);
+    for (typed, dash) in [("--", "–"), ("--", "—"), ("---", "—")] {
+        let draft = check_mistake(&overlapping.replace(typed, dash), 2, "at column 6, autocorrect");
+        assert!(history(&draft).findings.is_empty());
+        holding(&"history; |---Wx1---| |---Rx1---|; |---Rx1---|; expect linearizable".replace(typed, dash));
+    }
+}
+
+#[test]
 fn a_pasted_history_gives_the_same_result() {
     let expected = history(&holding(EXAM)).answers.clone();
     let indented = |by: &str| String::from_iter(EXAM.lines().map(|line| format!("{by}{line}  \n")));
-    let mut variants = Vec::from_iter(["–", "—", "−", "‑", "─"].map(|dash| EXAM.replace('-', dash)));
+    let mut variants = Vec::from_iter(["−", "‑", "─"].map(|dash| EXAM.replace('-', dash)));
     variants.extend(["\u{a0}", "\u{202f}", "\u{2007}"].map(|space| EXAM.replace(' ', space)));
     variants.extend(["\r\n", "\r", "\n\n", "\u{b}"].map(|end| EXAM.replace('\n', end)));
     variants.extend([
@@ -74,7 +104,7 @@ fn a_pasted_history_gives_the_same_result() {
 fn what_can_be_read_in_two_ways_gets_its_place_and_no_verdict() {
     for (rows, line, words) in [
         ("C1: |--Wx1--|; C2:\t|--Rx1--|", 3, "at column 4, a tab"),
-        ("客户: |--Wx1--|", 2, "at column 1, “客” is not one column wide"),
+        ("客户: |--Wx1--|; C2:           |--Rx?--|", 2, "at column 1, “客” is not one column wide"),
         ("C1: |--Wx1--   |--Wx2--|", 2, "at column 16, it is unclear whether"),
         ("C1: |--Wx1--| Rx1", 2, "at column 15, there is text outside"),
         ("C1: |--Rx--| 1", 2, "at column 5, the read has no value"),
@@ -88,6 +118,9 @@ fn what_can_be_read_in_two_ways_gets_its_place_and_no_verdict() {
         ("C1: R(x) -> Wy1", 2, "the read has no value"),
         ("|-read(x) => timeout-|", 2, "ends in no value"),
         ("W(x)1; R(X)1", 3, "differ only in case"),
+        ("W(1)[१,२]", 2, "digits 0 to 9"),
+        ("W(1)[1,9000000000000000000]", 2, "up to 4 × 10¹⁸"),
+        ("P1: --\tW(x)1 --", 2, "at column 7, a tab"),
         ("W(1)[3,5] R(1)[4,6]", 2, "ascend"),
         ("Wx1; Is it linearizable?", 3, "without a question"),
         ("C1: Wx?", 2, "only a read"),

@@ -37,6 +37,18 @@ fn a_message_arrives_where_the_text_says() {
 }
 
 #[test]
+fn a_quoted_text_stands_beside_its_event() {
+    let draft = holding(
+        "messages A B; A does \"x = 5\"; A sends m to B as a; B receives m as “y = x, and z”; B does \"done\" as b; \
+         A does \"done\"; expect \"x = 5\" is before \"y = x, and z\"; expect b is at 4",
+    );
+    let figure = Figure::of(&draft, 680.0).unwrap();
+    let texts = Vec::from_iter(figure.diagram.texts.iter().map(|text| text.words.text.as_str()));
+    assert_eq!(texts, ["x = 5", "a", "y = x, and z", "b: done", "done", "m"]);
+    assert!(figure.description.starts_with("A: x = 5."), "{}", figure.description);
+}
+
+#[test]
 fn no_word_is_reserved_and_the_case_of_an_event_matters() {
     holding(
         "messages does as receives; does sends as1 to as as A; receives does a; expect A and a are concurrent",
@@ -63,7 +75,15 @@ fn a_mistake_names_its_line_and_its_remedy() {
         ("A does a; is a before b?; B does b", 3, "an event of a line above"),
         ("A broadcasts m; expect receive m is at 2", 3, "“receive m at B” or “receive m at C”"),
         ("A does a; A does b; is the cut after a, b consistent?", 4, "two events of A"),
-        ("A does a; expect a is at 1,0", 3, "3 numbers"),
+        ("A does a; expect a is at 1,0", 3, "has 2 numbers, but a vector time needs 3"),
+        (
+            "A does a; expect a is at 1,0,0,0",
+            3,
+            "has 4 numbers, but a vector time needs 3: one for each of A, B, C",
+        ),
+        ("A does \"x = 5", 2, "no closing quote"),
+        ("A does \" \"", 2, "nothing between the quotes"),
+        ("A does \"x\"; B does \"x\"; expect \"x\" is at 1", 4, "line 2 or of line 3"),
         ("A snds m to B", 2, "Did you mean `A sends m to B`?"),
         ("A broadcasts m1 except C", 2, "put it in quotes"),
         ("A sends m1, m2 to B", 2, "put it in quotes"),

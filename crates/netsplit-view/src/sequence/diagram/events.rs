@@ -344,7 +344,10 @@ impl<'a> Placer<'a> {
         (0..self.lanes.len()).for_each(|process| self.end_outage(process, self.diagram.height));
         execution.cuts.iter().enumerate().for_each(|(number, cut)| self.add_cut(number, cut));
         for (event, dot) in execution.events.iter().zip(self.dots.clone()) {
-            event.name.iter().for_each(|name| self.write_beside(dot, -1.0, TextStyle::Strong.of(name)));
+            event
+                .heading()
+                .into_iter()
+                .for_each(|name| self.write_beside(dot, -1.0, TextStyle::Strong.of(name)));
             event
                 .time(execution.clocks)
                 .into_iter()
@@ -386,7 +389,7 @@ fn empty_diagram(execution: &Execution, lanes: &[Lane], width: f64) -> Diagram {
     let widest = |style: TextStyle, words: &dyn Fn(EventId) -> Option<String>| {
         (0..execution.events.len()).filter_map(words).map(|words| style.width(&words)).fold(0.0, f64::max)
     };
-    let name = widest(TextStyle::Strong, &|id| execution.events[id].name.clone());
+    let name = widest(TextStyle::Strong, &|id| execution.events[id].heading());
     let label = widest(TextStyle::Label, &|id| Some(execution.label(id).to_owned()));
     let has_crash = execution.entries.iter().any(|entry| matches!(entry, Entry::Crash(_)));
     let note = if has_crash {
@@ -426,12 +429,8 @@ fn description(execution: &Execution) -> String {
     let sentence = |entry: &Entry| match entry {
         Entry::Event(id) => {
             let event = &execution.events[*id];
-            let extras = event
-                .name
-                .clone()
-                .into_iter()
-                .chain(event.time(execution.clocks))
-                .chain(deed(execution, *id));
+            let extras =
+                event.heading().into_iter().chain(event.time(execution.clocks)).chain(deed(execution, *id));
             format!("{}: {}.", name(event.process), Vec::from_iter(extras).join(", "))
         }
         Entry::Crash(process) => format!("{}: {}.", name(*process), say!("crashed")),

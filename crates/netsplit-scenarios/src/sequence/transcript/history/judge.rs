@@ -304,7 +304,7 @@ impl TypedHistory {
         };
         let continues = own(id.checked_sub(1)).is_some_and(|previous| previous.to == Some(bar.from));
         let is_continued = own(Some(id + 1)).is_some_and(|next| Some(next.from) == bar.to);
-        let time = |column: usize, offset: u64| Time(3 * column as u64 + offset);
+        let time = |column: u64, offset: u64| Time(3 * column + offset);
         (time(bar.from, u64::from(continues)), bar.to.map(|to| time(to, 2 - u64::from(is_continued))))
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! | step | module |
 //! |---|---|
-//! | from a row to its operations and their columns | `row`, with `notation` for one operation |
+//! | from a row to its operations and their columns | `row`, with `notation` for one operation and `widths` for the columns |
 //! | from a text to rows and expectations | `reader` |
 //! | from operations to verdicts, and to the values of each `?` | `judge`, with `views` for causal consistency |
 //! | the sentences about those | `wording` |
@@ -12,6 +12,7 @@ mod notation;
 mod reader;
 mod row;
 mod views;
+mod widths;
 mod wording;
 
 use netsplit_words::say;
@@ -76,13 +77,13 @@ pub enum Action {
     },
 }
 
-/// The columns of an operation, counted from one.
+/// The columns of an operation, counted from one, or the times that are written after it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bar {
     /// That of its left end.
-    pub from: usize,
+    pub from: u64,
     /// That of its right end, unless it never finishes.
-    pub to: Option<usize>,
+    pub to: Option<u64>,
 }
 
 /// A consistency model.

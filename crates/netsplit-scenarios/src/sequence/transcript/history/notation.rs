@@ -4,6 +4,7 @@ use netsplit_words::say;
 
 use super::{Action, NIL};
 use crate::document::error::clip;
+use crate::registry::sequence_names::is_mark;
 use crate::sequence::read::words::QUOTES;
 
 /// What can stand between an operation and its result. Of two that begin alike, the longer one is first.
@@ -58,6 +59,10 @@ pub(super) fn value(word: &str) -> String {
     if is_empty { NIL } else { word }.to_owned()
 }
 
+fn is_in_word(letter: char) -> bool {
+    letter.is_alphanumeric() || is_mark(letter)
+}
+
 fn is_number(word: &str) -> bool {
     word.parse::<i64>().is_ok()
 }
@@ -66,7 +71,7 @@ impl<'a> Scanner<'a> {
     /// Reads the operation that comes next.
     pub(super) fn operation(&mut self) -> Parsed {
         let whole = self.rest;
-        let name = self.take_while(|letter| letter.is_alphanumeric() || "_.".contains(letter));
+        let name = self.take_while(|letter| is_in_word(letter) || "_.".contains(letter));
         let read = match self.after_opening() {
             Some(rest) => {
                 self.rest = rest;
@@ -115,7 +120,7 @@ impl<'a> Scanner<'a> {
             let signed =
                 whole.strip_prefix('-').filter(|rest| rest.starts_with(|first: char| first.is_ascii_digit()));
             self.rest = signed.unwrap_or(whole);
-            self.take_while(|letter| letter.is_alphanumeric() || "_?⊥'".contains(letter));
+            self.take_while(|letter| is_in_word(letter) || "_?⊥'".contains(letter));
         }
         Some(&whole[..whole.len() - self.rest.len()]).filter(|word| !word.is_empty())
     }
@@ -135,7 +140,7 @@ impl<'a> Scanner<'a> {
 
     /// Whether an operation comes next, judged by its first word alone.
     fn begins_operation(mut self) -> bool {
-        let name = self.take_while(|letter| letter.is_alphanumeric() || "_.?".contains(letter));
+        let name = self.take_while(|letter| is_in_word(letter) || "_.?".contains(letter));
         !name.is_empty() && self.after_opening().is_some()
             || name.starts_with(['W', 'R', 'A']) && (name.len() > 1 || self.is_one_string)
     }

@@ -4,7 +4,8 @@ use netsplit_sim::describe::notation::Names;
 use netsplit_words::{say, told, word};
 
 use super::notation::{self, has_short_append};
-use super::row::Row;
+use super::row::{Reading, Row};
+use super::widths::Widths;
 use super::{Action, Finding, Model, NIL, Operation, TypedHistory, judge, wording};
 use crate::sequence::forms::{Announces, Kind};
 use crate::sequence::help::Topic;
@@ -43,11 +44,10 @@ pub(in crate::sequence::transcript) fn read(text: &str, outline: &mut Outline) -
     let read = others
         .iter()
         .try_for_each(|words| history.take_setting(words))
-        .and_then(|()| history.take_rows(&rows));
-    match read {
-        Ok(()) if history.operations.is_empty() => {}
-        Ok(()) => judge::judge(&mut history),
-        Err(mistake) => outline.fail(mistake),
+        .and_then(|()| history.take_rows(&rows, Widths::Counted))
+        .and_then(|()| history.judge_rows(&rows));
+    if let Err(mistake) = read {
+        outline.fail(mistake);
     }
     if let Err(mistake) = history.add_results(rows.last().map(|last| last.number), &others, outline) {
         outline.fail(mistake);
@@ -78,8 +78,39 @@ impl TypedHistory {
         Ok(())
     }
 
-    fn take_rows(&mut self, rows: &[Row]) -> Read<()> {
-        let is_one_string = rows.iter().any(|row| has_short_append(row.body()));
+    /// Adds the verdicts, unless they depend on the width of a character that has no certain one.
+    fn judge_rows(&mut self, rows: &[Row<'_>]) -> Read<()> {
+        if self.operations.is_empty() {
+            return Ok(());
+        }
+        judge::judge(self);
+        for widths in Widths::OTHERS {
+            let unclear = |row: &Row<'_>| Some(Mistake::new(row.number, row.unclear_width(widths)?));
+            let Some(mistake) = rows.iter().find_map(unclear) else { continue };
+            let mut other = Self { initial: self.initial.clone(), ..Self::default() };
+            if other.take_rows(rows, widths).is_ok() && other.operations != self.operations {
+                judge::judge(&mut other);
+                if !self.has_verdicts_of(&other) {
+                    self.findings.clear();
+                    self.answers.clear();
+                    return Err(mistake);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn has_verdicts_of(&self, other: &Self) -> bool {
+        self.findings.iter().zip(&other.findings).all(|(own, theirs)| own.holds == theirs.holds)
+            && self.answers.iter().zip(&other.answers).all(|(own, theirs)| own.values == theirs.values)
+    }
+
+    fn take_rows(&mut self, rows: &[Row<'_>], widths: Widths) -> Read<()> {
+        let reading = Reading {
+            is_one_string: rows.iter().any(|row| has_short_append(row.body())),
+            has_timelines: rows.iter().any(Row::is_timeline),
+            widths,
+        };
         let is_free = |name: &String| rows.iter().all(|row| !row.name().eq_ignore_ascii_case(name));
         let mut spare_names = (1..).map(|number| format!("C{number}")).filter(is_free);
         for row in rows {
@@ -87,7 +118,7 @@ impl TypedHistory {
             if row.body().split_whitespace().next().is_some_and(|first| first.eq_ignore_ascii_case("is")) {
                 return Err(mistake(say!("a history gets its verdicts without a question; put this line in quotes to make it a caption").to_owned()));
             }
-            let operations = row.operations(self.clients.len(), is_one_string).map_err(mistake)?;
+            let operations = row.operations(self.clients.len(), reading).map_err(mistake)?;
             let name = Some(row.name().to_owned()).filter(|name| !name.is_empty());
             let name = name.or_else(|| spare_names.next()).unwrap_or_default();
             self.check_row(&name, &operations).map_err(mistake)?;

@@ -11,8 +11,9 @@ use crate::sequence::read::completion::{Completions, UNUSED_NAME, complete};
 use crate::sequence::read::words::Words;
 use crate::sequence::transcript::outline::Outline;
 
-const STATEMENTS: [(&str, &str); 9] = [
+const STATEMENTS: [(&str, &str); 10] = [
     ("A does NEW", word!("An event that involves no message.")),
+    ("A does \"x = 5\"", word!("The same, with any text beside it. A text in quotes can also follow “as”.")),
     (
         "A sends FRESH to B",
         word!("The message arrives at once. To delay it, write a later line that receives it."),
@@ -77,7 +78,7 @@ pub(in crate::sequence::transcript) fn topics(execution: &Execution) -> [Vec<Top
     };
     let topic =
         |(example, help): &(&str, &'static str)| Topic { example: filled(example, &known), help: told(help) };
-    [&STATEMENTS, &INQUIRIES].map(|table| table.iter().filter(can_be_filled).map(topic).collect())
+    [&STATEMENTS[..], &INQUIRIES].map(|table| table.iter().filter(can_be_filled).map(topic).collect())
 }
 
 /// Each phrase is tried on the reader itself, with the events of the lines above.

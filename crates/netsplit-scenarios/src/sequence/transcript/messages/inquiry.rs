@@ -111,10 +111,18 @@ impl Execution {
         let numbers =
             Option::<Vec<u32>>::from_iter(parts.filter(|it| !it.is_empty()).map(|it| it.parse().ok()));
         let count = self.processes.len();
-        let Some(numbers) = numbers.filter(|numbers| [1, count].contains(&numbers.len())) else {
+        let Some(numbers) = numbers.filter(|numbers| !numbers.is_empty()) else {
             let what = say!("a Lamport time, or a vector time with {count} numbers", count);
             return Err(words.expected(&what, &[]));
         };
+        if ![1, count].contains(&numbers.len()) {
+            return Err(words.mistake(&say!(
+                "this time has {found} numbers, but a vector time needs {count}: one for each of {names}",
+                found = numbers.len(),
+                count,
+                names = self.processes.join(", ")
+            )));
+        }
         words.skip_to("");
         Ok(numbers)
     }
@@ -149,6 +157,11 @@ impl Execution {
         if let Some(event) = words.take(|word| self.named(word)) {
             return Ok(event);
         }
+        if words.unread().starts_with(QUOTES) {
+            let note = label(words, &[])?;
+            let has_note = |id: &EventId| self.events[*id].note.as_deref() == Some(note);
+            return self.only(words, &Vec::from_iter((0..self.events.len()).filter(has_note)));
+        }
         let is_send = words.eat("send");
         if !is_send && !words.eat("receive") {
             let names = Vec::from_iter(self.events.iter().filter_map(|event| event.name.as_deref()));
@@ -169,9 +182,19 @@ impl Execution {
         fitting.retain(|id| {
             self.label(*id) == wanted && process.is_none_or(|it| it == self.events[*id].process)
         });
-        match fitting[..] {
+        self.only(words, &fitting)
+    }
+
+    /// The event that a line refers to, if exactly one fits.
+    fn only(&self, words: &Words<'_>, fitting: &[EventId]) -> Read<EventId> {
+        match *fitting {
             [only] => Ok(only),
             [] => Err(words.mistake(say!("no line above has such an event"))),
+            [first, second, ..] if self.events[first].note.is_some() => Err(words.mistake(&say!(
+                "that could be the event of line {first} or of line {second}; name it with `as`",
+                first = self.events[first].line,
+                second = self.events[second].line
+            ))),
             [first, second, ..] => Err(words.mistake(&say!(
                 "that could be “{first}” or “{second}”; add `at` and the process, or name the event with `as`",
                 first = self.name(first),

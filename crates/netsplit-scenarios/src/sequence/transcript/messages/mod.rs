@@ -66,6 +66,8 @@ pub struct Event {
     pub line: usize,
     /// What the author calls it.
     pub name: Option<String>,
+    /// The author's quoted words about it, such as `x = 5`. Several events may have the same.
+    pub note: Option<String>,
     /// What it does.
     pub kind: EventKind,
     /// Its Lamport time.
@@ -145,6 +147,13 @@ impl Event {
         self.vector[self.process]
     }
 
+    /// What is written beside it: its name, its note, or both.
+    pub fn heading(&self) -> Option<String> {
+        let both =
+            self.name.as_ref().zip(self.note.as_deref()).map(|(name, note)| [name, ": ", note].concat());
+        both.or_else(|| self.name.clone()).or_else(|| self.note.clone())
+    }
+
     /// Its time on these clocks: `3`, or `[3,2,0]`.
     pub fn time(&self, clocks: Clocks) -> Option<String> {
         match clocks {
@@ -175,11 +184,16 @@ impl Execution {
         }
     }
 
-    /// How a line can refer to an event: `a`, `send m1` or `receive m1 at C`.
+    /// How a line can refer to an event: `a`, `"x = 5"`, `send m1` or `receive m1 at C`.
     pub fn name(&self, id: EventId) -> String {
         let event = &self.events[id];
         if let Some(name) = &event.name {
             return name.clone();
+        }
+        if let Some(note) = &event.note {
+            let is_shared = self.events.iter().filter(|other| other.note == event.note).count() > 1;
+            let line = is_shared.then(|| netsplit_words::say!("(line {line})", line = event.line));
+            return Vec::from_iter([format!("\"{note}\"")].into_iter().chain(line)).join(" ");
         }
         let is_send = |event: &Event| matches!(event.kind, EventKind::Send(_));
         let label = self.label(id);

@@ -9,7 +9,7 @@ use netsplit_sim::id::Link;
 use netsplit_words::say;
 
 use super::inquiry::is_inquiry;
-use super::statement::{Grammar, Receiving, Sending, Statement, link};
+use super::statement::{Grammar, Heading, Receiving, Sending, Statement, link};
 use super::{Entry, Event, EventId, EventKind, Execution, Fate, Message, ProcessId};
 use crate::registry::textbooks;
 use crate::sequence::forms::{Announces, Kind};
@@ -161,10 +161,10 @@ impl Recorder {
             self.execution.named(word).is_some() && !self.execution.processes.iter().any(|name| name == word)
         };
         let (name, count) = match statement {
-            Statement::Does(_, name) => (Some(*name), 1),
-            Statement::Sends(sending) => (sending.name, 1 + sending.to.len()),
+            Statement::Does(_, heading) => (heading.name, 1),
+            Statement::Sends(sending) => (sending.heading.name, 1 + sending.to.len()),
             Statement::Receives(receiving) => {
-                self.check_receivable(receiving).map(|()| (receiving.name, 1))?
+                self.check_receivable(receiving).map(|()| (receiving.heading.name, 1))?
             }
             Statement::Cut(_) if words.rest().iter().any(is_only_event) => {
                 return Err(say!("`cut` begins a network partition; for a cut of events, ask `is the cut after a, b consistent?`").to_owned());
@@ -226,12 +226,12 @@ impl Recorder {
     fn apply(&mut self, statement: Statement<'_>) {
         match statement {
             Statement::Clocks(_) => {}
-            Statement::Does(process, name) => {
-                self.add_event(process, Some(name), EventKind::Internal);
+            Statement::Does(process, heading) => {
+                self.add_event(process, heading, EventKind::Internal);
             }
             Statement::Sends(sending) => self.send(&sending),
             Statement::Receives(receiving) => {
-                self.awaited().into_iter().for_each(|message| self.receive(message, receiving.name));
+                self.awaited().into_iter().for_each(|message| self.receive(message, receiving.heading));
             }
             Statement::Crashes(all) => {
                 let running = all.into_iter().filter(|process| self.down.insert(*process));
@@ -253,7 +253,7 @@ impl Recorder {
     }
 
     fn send(&mut self, sending: &Sending<'_>) {
-        let send = self.add_event(sending.from, sending.name, EventKind::Send(sending.label.to_owned()));
+        let send = self.add_event(sending.from, sending.heading, EventKind::Send(sending.label.to_owned()));
         let mut unreached = Vec::new();
         let mut prompt = Vec::new();
         for &to in &sending.to {
@@ -271,7 +271,7 @@ impl Recorder {
             self.execution.messages.push(Message { send, to, fate: fate.unwrap_or(Fate::InTransit) });
             match fate {
                 None => {
-                    self.receive(self.execution.messages.len() - 1, None);
+                    self.receive(self.execution.messages.len() - 1, Heading::default());
                     prompt.push(self.execution.processes[to].clone());
                 }
                 Some(Fate::Blocked | Fate::Missed) => unreached.push(self.execution.processes[to].clone()),
@@ -286,14 +286,14 @@ impl Recorder {
         }
     }
 
-    fn receive(&mut self, message: usize, name: Option<&str>) {
+    fn receive(&mut self, message: usize, heading: Heading<'_>) {
         let Message { send, to, .. } = self.execution.messages[message];
-        let receive = self.add_event(to, name, EventKind::Receive(send));
+        let receive = self.add_event(to, heading, EventKind::Receive(send));
         self.execution.messages[message].fate = Fate::Received(receive);
     }
 
     /// A clock starts at 0 and ticks at every event. At a receive, it first takes the maximum with the sender's time.
-    fn add_event(&mut self, process: ProcessId, name: Option<&str>, kind: EventKind) -> EventId {
+    fn add_event(&mut self, process: ProcessId, heading: Heading<'_>, kind: EventKind) -> EventId {
         let Execution { processes, events, entries, .. } = &mut self.execution;
         if self.down.remove(&process) {
             entries.push(Entry::Restart(process));
@@ -310,7 +310,8 @@ impl Recorder {
         lamport += 1;
         vector[process] += 1;
         entries.push(Entry::Event(events.len()));
-        events.push(Event { process, line: self.line, name: name.map(str::to_owned), kind, lamport, vector });
+        let [name, note] = [heading.name, heading.note].map(|text| text.map(str::to_owned));
+        events.push(Event { process, line: self.line, name, note, kind, lamport, vector });
         events.len() - 1
     }
 }

@@ -20,13 +20,22 @@ pub(super) const OPENINGS: [&str; 6] = ["is", "which", "expect", "cut", "heal", 
 
 pub(super) enum Statement<'a> {
     Clocks(Clocks),
-    Does(ProcessId, &'a str),
+    Does(ProcessId, Heading<'a>),
     Sends(Sending<'a>),
     Receives(Receiving<'a>),
     Crashes(Vec<ProcessId>),
     Restarts(Vec<ProcessId>),
     Cut(BTreeSet<Link>),
     Heal,
+}
+
+/// What an author writes beside an event.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) struct Heading<'a> {
+    /// A word that no other event has.
+    pub(super) name: Option<&'a str>,
+    /// Any text in quotes.
+    pub(super) note: Option<&'a str>,
 }
 
 pub(super) struct Sending<'a> {
@@ -36,7 +45,7 @@ pub(super) struct Sending<'a> {
     /// The receivers whose copies are not lost.
     pub(super) reaching: Vec<ProcessId>,
     pub(super) is_broadcast: bool,
-    pub(super) name: Option<&'a str>,
+    pub(super) heading: Heading<'a>,
 }
 
 pub(super) struct Receiving<'a> {
@@ -44,7 +53,7 @@ pub(super) struct Receiving<'a> {
     /// An empty one fits any message.
     pub(super) label: &'a str,
     pub(super) from: Option<ProcessId>,
-    pub(super) name: Option<&'a str>,
+    pub(super) heading: Heading<'a>,
 }
 
 pub(super) fn link(from: ProcessId, to: ProcessId) -> Link {
@@ -86,13 +95,13 @@ impl Grammar<'_> {
         } else if subjects.len() > 1 {
             Err(words.mistake(say!("an event belongs to one process; give each a line of its own")))
         } else if words.eat("does") {
-            let name = event_name(words)?;
+            let heading = heading(words)?;
             match words.peek() {
                 Some(_) => {
                     Err(words
-                        .mistake(say!("an event’s name is one word, and each event has a line of its own")))
+                        .mistake(say!("an event’s name is one word; put several words in quotes, and give each event a line of its own")))
                 }
-                None => Ok(Statement::Does(subject, name)),
+                None => Ok(Statement::Does(subject, heading)),
             }
         } else if words.eat("sends") {
             self.sending(subject, false, words)
@@ -109,7 +118,7 @@ impl Grammar<'_> {
 
     fn sending<'a>(self, from: ProcessId, is_broadcast: bool, words: &mut Words<'a>) -> Read<Statement<'a>> {
         let label = label(words, &["to", "reaching", "as"])?;
-        let mut name = named(words)?;
+        let mut heading = named(words)?;
         let to = if is_broadcast {
             if words.clone().eat("to") {
                 return Err(
@@ -131,10 +140,10 @@ impl Grammar<'_> {
                         .mistake(&say!("the message is not sent to {name}, so it cannot reach it", name)));
                 }
                 reaching.extend(is_broadcast.then_some(from));
-            } else if name.is_none() && words.clone().eat("as") {
-                name = named(words)?;
+            } else if heading == Heading::default() && words.clone().eat("as") {
+                heading = named(words)?;
             } else {
-                return Ok(Statement::Sends(Sending { from, label, to, reaching, is_broadcast, name }));
+                return Ok(Statement::Sends(Sending { from, label, to, reaching, is_broadcast, heading }));
             }
         }
     }
@@ -145,7 +154,7 @@ impl Grammar<'_> {
         if label.is_empty() && from.is_none() {
             return Err(words.expected(say!("the label of a message"), &[]));
         }
-        Ok(Statement::Receives(Receiving { at, label, from, name: named(words)? }))
+        Ok(Statement::Receives(Receiving { at, label, from, heading: named(words)? }))
     }
 
     /// `A | B, C`, or `A > B` for one direction.
@@ -235,8 +244,20 @@ pub(super) fn label<'a>(words: &mut Words<'a>, ends: &[&str]) -> Read<&'a str> {
     short(words, label)
 }
 
-fn named<'a>(words: &mut Words<'a>) -> Read<Option<&'a str>> {
-    words.eat("as").then(|| event_name(words)).transpose()
+fn named<'a>(words: &mut Words<'a>) -> Read<Heading<'a>> {
+    if words.eat("as") { heading(words) } else { Ok(Heading::default()) }
+}
+
+/// `a`, `"x = 5"` or `"x = 5" as a`.
+fn heading<'a>(words: &mut Words<'a>) -> Read<Heading<'a>> {
+    if !words.unread().starts_with(QUOTES) {
+        return Ok(Heading { name: Some(event_name(words)?), note: None });
+    }
+    let note = label(words, &[])?;
+    if note.is_empty() {
+        return Err(words.mistake(say!("there is nothing between the quotes")));
+    }
+    Ok(Heading { name: words.eat("as").then(|| event_name(words)).transpose()?, note: Some(note) })
 }
 
 fn event_name<'a>(words: &mut Words<'a>) -> Read<&'a str> {
