@@ -7,6 +7,7 @@ use crate::geometry::Point;
 use crate::stage::logs::{Entry, colour};
 use crate::stage::node_labels::earlier_width;
 use crate::stage::node_picture::{NodeFacts, StorePicture};
+use crate::svg::measure::{self, Weight};
 use crate::svg::path_data as svg;
 
 use super::{Content, Element};
@@ -19,6 +20,8 @@ pub use crate::compat::drawing::store;
 const FRAME: f64 = 2.0;
 /// The padding between a condensed label and its frame.
 const PADDING: f64 = 3.0;
+/// The size of a label, which `epochs.css` sets.
+const FONT_SIZE: f64 = 12.8;
 
 /// Log cells or table rows, with the middle of their upper edge at this offset from the centre of their server.
 #[doc(hidden)]
@@ -52,15 +55,10 @@ pub(super) fn log_cell(entry: &Entry, at: Point, step: f64, height: f64) -> Box<
     let frame = element!("rect", "x" = "1", "width" = step - FRAME, "height" = height, "rx" = "4");
     let number = (fit == Fit::WithEpoch && *epoch > 0)
         .then(|| element!("tspan", "class" = "epoch", "dy" = "2").words(epoch.to_string()));
-    let length = (fit == Fit::Condensed).then_some((step - FRAME - PADDING).min(26.0));
-    let words = element!(
-        "text",
-        "x" = step / 2.0,
-        "y" = height / 2.0 + 4.2,
-        "textLength" = length,
-        "lengthAdjust" = length.map(|_| "spacingAndGlyphs"),
-    )
-    .with(vec![Content::Words(label.into()), number.into()]);
+    let narrowing = (fit == Fit::Condensed).then(|| condensing(&label, step));
+    let x = if narrowing.is_some() { 0.0 } else { step / 2.0 };
+    let words = element!("text", "x" = x, "y" = height / 2.0 + 4.2, "transform" = narrowing)
+        .with(vec![Content::Words(label.into()), number.into()]);
     let stroke = is_doomed.then(|| {
         let ends = [Point::new(3.0, height - 2.0), Point::new(step - 3.0, 2.0)];
         element!("path", "class" = "log-strike", "d" = svg::path(&ends, false))
@@ -76,6 +74,13 @@ pub(super) fn log_cell(entry: &Entry, at: Point, step: f64, height: f64) -> Box<
     element!("g", "class" = class, "transform" = svg::translate(at))
         .with(vec![title.into(), frame.into(), stroke.into(), words.into()])
         .keyed(cell.index)
+}
+
+/// Moves a label to the middle of its cell, and narrows it to fit. Some viewers ignore `textLength`, such as librsvg.
+fn condensing(label: &str, width: f64) -> String {
+    let share = (width - FRAME - PADDING) / measure::ample_width(label, FONT_SIZE, Weight::Strong);
+    let percent = (100.0 * share.min(1.0)) as u32;
+    [&svg::translate(Point::new(width / 2.0, 0.0)), " scale(", &percent.to_string(), "e-2 1)"].concat()
 }
 
 fn word_for_read(width: f64) -> &'static str {
@@ -129,7 +134,7 @@ fn table(rows: &[String], more: u64, top: Point) -> Box<Element> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Fit, fitted, word_for_read};
+    use super::{Fit, condensing, fitted, word_for_read};
 
     const LABELS: [&str; 5] = ["7", "17", "175", "…74", "noop"];
 
@@ -147,6 +152,9 @@ mod tests {
     #[test]
     fn two_capitals_stay_inside_their_cell() {
         assert_eq!(fitted("AA", 24.0), ("AA".to_owned(), Fit::Condensed));
+        // In a wide typeface they take 22 pixels, and the cell has 19.
+        assert_eq!(condensing("AA", 24.0), "translate(12 0) scale(85e-2 1)");
+        assert_eq!(condensing("AA", 40.0), "translate(20 0) scale(100e-2 1)");
     }
 
     #[test]

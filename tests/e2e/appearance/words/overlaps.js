@@ -51,9 +51,7 @@ const lines = () => {
     const holder = node.parentElement;
     if (!tidy(node.data) || holder.closest(UNREAD) || !isVisible(holder)) continue;
     range.selectNodeContents(node);
-    // A range ignores that SVG text is condensed.
-    const measured = range.startContainer.parentElement.closest('[textLength]') ?? range;
-    for (const { left, top, right, bottom, width, height } of measured.getClientRects()) {
+    for (const { left, top, right, bottom, width, height } of range.getClientRects()) {
       const spare = height * SPARE;
       const box = within({ left, right, top: top + spare, bottom: bottom - spare }, holder);
       const isLeft = box.right - box.left > 1 && box.bottom - box.top > 1;
