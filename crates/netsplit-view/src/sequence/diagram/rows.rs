@@ -9,7 +9,7 @@ use netsplit_sim::time::{SimDuration, SimTime};
 use super::area::{Area, Areas};
 use super::cuts::{self, Shape};
 use super::layout::{Arrow, Diagram, LINE_HEIGHT, PlacedBox, Span, SpanKind, Text};
-use super::story::{Aspect, Cell, Change, Ending, Event, Fate, Remark, Story, TextStyle};
+use super::story::{Aspect, Cell, Change, Cut, Ending, Event, Fate, Remark, Story, TextStyle};
 use crate::geometry::Point;
 
 /// The least distance between two things on a lane.
@@ -19,6 +19,8 @@ const CLEARANCE: f64 = 4.5;
 /// The room that a label needs above its arrow.
 const LABEL_ROOM: f64 = 16.0;
 const CELL_HEIGHT: f64 = 17.0;
+/// The least height of a wall.
+const LEAST_WALL: f64 = 24.0;
 /// Only so many of the latest arrows can be near a new event.
 const NEARBY_ARROWS: usize = 96;
 /// After so long without an event, all lanes go on from the same height.
@@ -86,7 +88,14 @@ impl<'a> Rows<'a> {
         self.diagram.height + 2.0
     }
 
-    pub(super) fn end_section(&mut self, bottom: f64) {
+    pub(super) fn end_section(&mut self, mut bottom: f64) {
+        // The words of its line can hide a wall, which must be seen even if nothing happens while it stands.
+        let section = self.diagram.bands.len();
+        let is_idle =
+            |cut: &Cut| self.story.sections[cut.sections.clone()].iter().all(|it| it.events.is_empty());
+        if self.story.cuts.iter().any(|cut| cut.sections.start == section && is_idle(cut)) {
+            bottom += LEAST_WALL;
+        }
         let band = [self.diagram.height, (bottom + GAP).ceil()];
         self.diagram.height = band[1];
         self.diagram.bands.push(band);

@@ -110,8 +110,11 @@ fn View(props: &ViewProps) -> Html {
         use_memo((seen.clone(), width), |(_, width)| Some(Drawing::of((*story).as_ref().ok()?, (*width)?)));
     let placing = use_state_eq(Placing::default);
     let step = props.app.read(|model| model.sequence().map_or(0, OpenSequence::step));
-    let band =
-        |drawing: &Drawing| Some(drawing.diagram.bands.get(step.checked_sub(1)?)?.map(|y| y * drawing.scale));
+    let band = |drawing: &Drawing| {
+        let [top, bottom] = drawing.diagram.bands.get(step.checked_sub(1)?)?.map(|y| y * drawing.scale);
+        // The last line brings the legend into view.
+        Some([top, if step == drawing.diagram.bands.len() { f64::INFINITY } else { bottom }])
+    };
     let (top, on_scroll) =
         use_following(&scroller, (*drawing).as_ref().map(|it| band(it).unwrap_or_default()));
     let visible = [top, top + size.map_or(0, |(_, height)| height as i32)];
