@@ -16,6 +16,7 @@ async fn a_dropped_wall_a_choice_of_voters_and_a_mistake_all_reach_the_shared_li
             page.click(&format!("button(/^{name}$/)")).await;
         }
         until_text(&page, "raft 3\n").await;
+        page.until("the editor has the focus", &format!("document.activeElement === {EDITOR}")).await;
         let server = page.spot("grip('node:n3')").await;
         page.drag(page.spot("button(/^Wall$/)").await, Spot { x: server.x + 70.0, ..server }).await;
         page.let_go().await;

@@ -5,7 +5,9 @@ use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
 use netsplit_words::{told, word};
 
+use super::code;
 use super::forms::{Form, Kind, Part};
+use super::play::possible;
 use super::transcript::TRANSCRIBER;
 use super::{Draft, offers, own_offers};
 use crate::stepping;
@@ -107,6 +109,43 @@ pub fn topics(draft: &Draft, run: &dyn Run) -> [(&'static str, Vec<Topic>); 4] {
         (told(word!("What you expect")), of_forms(true)),
         (told(word!("The picture")), SHOWS.map(|(example, help)| topic(example, help)).to_vec()),
     ]
+}
+
+/// Examples, each tried after the same lines. It compares equal as long as those stay the same, so that a caller can keep
+/// its results.
+#[derive(Default, PartialEq, Eq)]
+pub struct Trials {
+    text: String,
+    examples: Vec<String>,
+}
+
+impl Trials {
+    /// Prepares to try the examples of these topics after a step.
+    pub fn new(draft: &Draft, step: usize, topics: &[Topic]) -> Self {
+        if !draft.has_settings() || draft.transcript().is_some() {
+            return Self::default();
+        }
+        let examples = Vec::from_iter(topics.iter().map(|topic| topic.example.clone()));
+        let attempts = Vec::from_iter(examples.iter().map(|example| format!("impossible: {example}")));
+        let (text, last) = draft.with_lines_after(step, &attempts);
+        let (lines, code) = code::split(&text);
+        let above = String::from_iter(lines.split_inclusive('\n').take(last));
+        let text = code.map_or_else(|| above.clone(), |code| code::appended(&above, &code.text));
+        Self { text, examples }
+    }
+
+    /// The examples that are impossible, or would not be played.
+    pub fn refused(&self) -> Vec<String> {
+        // A text that cannot be played at all says nothing about its examples.
+        let Some(Ok(draft)) = (!self.examples.is_empty()).then(|| Draft::new(&self.text)) else {
+            return Vec::new();
+        };
+        let is_refused = |example: &&String| {
+            let line = draft.steps().iter().rfind(|it| it.text.strip_prefix("impossible: ") == Some(example));
+            line.is_some_and(|line| line.gist.as_deref() != Some(possible()))
+        };
+        self.examples.iter().filter(is_refused).cloned().collect()
+    }
 }
 
 /// A line of a script's own form, about the first server for which it holds.

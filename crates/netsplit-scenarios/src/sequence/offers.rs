@@ -4,14 +4,15 @@ use std::collections::BTreeSet;
 
 use netsplit_sim::describe::notation::Names;
 use netsplit_sim::event::Sent;
-use netsplit_sim::id::{Link, NodeId, Step};
+use netsplit_sim::id::{Link, MessageId, NodeId, Step};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::{Run, Status};
 
-use super::Draft;
 use super::forms::{CLIENT_READ, CLIENT_WRITE, CUT, Clauses, DELIVERY, Form, Kind, Part, READ, WRITE};
 use super::own_offers::{self, Sample};
 use super::record::NEVER;
+use super::{Draft, LineResult};
+use crate::registry::sequence_names::is_word;
 use crate::stepping;
 
 /// So many late messages are among a server's usual offers.
@@ -186,7 +187,11 @@ fn own_entries(draft: &Draft, run: &dyn Run, form: &Form, server: NodeId) -> Vec
 }
 
 /// A client's reads and writes, at each server.
-pub fn of_client(run: &dyn Run, client: NodeId) -> Vec<Vec<Offer>> {
+pub fn of_client(draft: &Draft, run: &dyn Run, client: NodeId) -> Vec<Vec<Offer>> {
+    // A line with a mistake can name a client in a system that takes no requests.
+    if draft.plan().forms.iter().all(|form| form.kind != Kind::Request) {
+        return Vec::new();
+    }
     let at_each = |[named, unnamed]: [&Form; 2], content: String| {
         let line = |server| match is_named(run, client) {
             true => named.written(&[name(run, client), content.clone(), name(run, server)]),
@@ -209,30 +214,69 @@ pub fn of_link(draft: &Draft, run: &dyn Run, link: Link) -> Vec<Vec<Offer>> {
     vec![late_messages(draft, run, |link| both.contains(&link)), Vec::from_iter(cut)]
 }
 
+/// The same for the link of a message, with the line that delivers this message first.
+pub fn of_message(draft: &Draft, run: &dyn Run, id: MessageId) -> Vec<Vec<Offer>> {
+    let mut groups = of_link(draft, run, id.link);
+    let withheld = withheld(draft, run);
+    let own = withheld.iter().position(|sent| sent.id == id).and_then(|place| {
+        let sent = withheld[place];
+        let is_alike = |other: &&&Sent| (other.id.link, other.kind) == (id.link, sent.kind);
+        let older = Vec::from_iter(withheld[..place].iter().filter(is_alike).map(|other| other.id));
+        late_message(run, sent, distinguishing_word(run, id, &older).as_deref())
+    });
+    if let Some((own, late)) = own.zip(groups.first_mut()) {
+        late.retain(|other| other.text != own.text);
+        late.insert(0, Offer { is_usual: true, ..own });
+    }
+    groups
+}
+
+/// A line delivers the oldest message of its kind, unless it names a word that only a later one of a script carries.
+fn distinguishing_word(run: &dyn Run, id: MessageId, older: &[MessageId]) -> Option<String> {
+    run.facts().sequences().script.filter(|_| !older.is_empty())?;
+    // A message can be read only while it is in flight.
+    let mut fork = run.fork();
+    let mut words_in = |id: MessageId| {
+        let sends = |step: &Step| run.sent(*step).iter().any(|sent| sent.id == id);
+        fork.seek_step((1..=run.step().0).map(Step).find(sends)?).ok()?;
+        Some(fork.checks().script()?.words_in(id))
+    };
+    let taken = Option::<Vec<_>>::from_iter(older.iter().map(|other| words_in(*other)))?.concat();
+    let words = words_in(id)?.into_iter().filter(|word| is_word(word) && !taken.contains(word));
+    words.min_by_key(|word| !word.starts_with(char::is_alphabetic))
+}
+
 /// A line for each kind of message that is withheld on one of these links, the latest first.
 fn late_messages(draft: &Draft, run: &dyn Run, is_meant: impl Fn(Link) -> bool) -> Vec<Offer> {
-    let facts = *run.facts().sequences();
     let mut offers = Vec::new();
     for sent in withheld(draft, run).into_iter().rev().filter(|sent| is_meant(sent.id.link)) {
-        let Some((kind, _)) = facts.messages.iter().find(|(_, kind)| *kind == sent.kind) else { continue };
-        let Link { from, to } = sent.id.link;
-        let can_arrive = run.status(to) == Status::Up && !run.is_cut(sent.id.link);
-        let text = DELIVERY.written(&[*kind, &name(run, from), &name(run, to)]);
-        let offer = Offer::new(text, OfferKind::Late, can_arrive && !facts.routine.contains(&sent.kind));
-        if !offers.contains(&offer) {
-            offers.push(offer);
-        }
+        offers.extend(late_message(run, sent, None).filter(|offer| !offers.contains(offer)));
     }
     offers
 }
 
-/// The messages between servers that the author's lines have withheld, and not delivered yet.
+fn late_message(run: &dyn Run, sent: &Sent, word: Option<&str>) -> Option<Offer> {
+    let facts = *run.facts().sequences();
+    let (kind, _) = facts.messages.iter().find(|(_, kind)| *kind == sent.kind)?;
+    let what = Vec::from_iter([*kind].into_iter().chain(word)).join(" ");
+    let Link { from, to } = sent.id.link;
+    let can_arrive = run.status(to) == Status::Up && !run.is_cut(sent.id.link);
+    let text = DELIVERY.written(&[what, name(run, from), name(run, to)]);
+    Some(Offer::new(text, OfferKind::Late, can_arrive && !facts.routine.contains(&sent.kind)))
+}
+
+/// The messages between servers that the author's lines have withheld, and not delivered yet. A new line goes on from
+/// before an attempt or a line that has failed, so what those have done does not count.
 pub(super) fn withheld<'run>(draft: &Draft, run: &'run dyn Run) -> Vec<&'run Sent> {
+    let has_failed = |line: &&LineResult| line.verdict.ends_playing();
+    let failure = draft.steps().last().filter(has_failed).map(|line| line.period[0]);
     let mut ids = BTreeSet::new();
-    for entry in
-        run.script()[..run.applied()].iter().filter(|it| draft.step_at_time(it.at) > draft.first_step())
-    {
+    for (entry, kept) in run.script()[..run.applied()].iter().zip(&draft.played().record.script) {
+        if entry.at != kept.at || failure.is_some_and(|start| entry.at >= start) {
+            break;
+        }
         match entry.what {
+            _ if draft.step_at_time(entry.at) <= draft.first_step() => continue,
             Intervention::Drop(id) | Intervention::Retime(id, NEVER) => ids.insert(id),
             Intervention::Retime(id, _) => ids.remove(&id),
             _ => continue,

@@ -43,6 +43,11 @@ pub fn document() -> Option<Document> {
     DOCUMENT.with(Clone::clone)
 }
 
+/// Whether a physical keyboard is likely. On a touch screen, focusing a text box would open a keyboard over the page.
+pub fn has_keys() -> bool {
+    !matches("(pointer: coarse)")
+}
+
 /// Shows the dialog that was just put into the document, and gives a new popover the focus.
 pub fn show_dialog() {
     let found = |selector| document().and_then(|document| document.query_selector(selector).ok().flatten());

@@ -1,8 +1,10 @@
 //! The lines that a sequence's system has, each with an example that a click inserts.
 
-use netsplit_scenarios::sequence::help::{Topic, topics};
+use std::rc::Rc;
+
+use netsplit_scenarios::sequence::help::{Topic, Trials, topics};
 use netsplit_words::say;
-use yew::prelude::{Html, html};
+use yew::prelude::{Html, Properties, component, html, use_memo};
 
 use crate::browser::loading::need;
 use crate::parts::WRITING;
@@ -27,24 +29,41 @@ pub(super) fn below_text(app: &AppHandle, model: &Model, sequence: &OpenSequence
 }
 
 pub(crate) fn list(app: &AppHandle, model: &Model, sequence: &OpenSequence) -> Html {
-    let is_locked = model.sequence_lock().is_some();
-    let row = |Topic { example, help }: Topic| {
+    let groups = topics(sequence.draft(), model.session().run());
+    let trials = Rc::new(Trials::new(sequence.draft(), sequence.step(), &groups[0].1));
+    html! {
+        <div class="line-topics">
+            { manual::link(&manual::chapter_of(sequence.text()), say!("This system in the manual").to_owned()) }
+            <Groups app={app.clone()} {groups} {trials} is_locked={model.sequence_lock().is_some()} />
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct GroupsProps {
+    app: AppHandle,
+    groups: [(&'static str, Vec<Topic>); 4],
+    trials: Rc<Trials>,
+    is_locked: bool,
+}
+
+/// A line that cannot happen at the cursor is only explained. This is a component so that the examples are tried once,
+/// and not for every letter that is typed.
+#[component]
+fn Groups(GroupsProps { app, groups, trials, is_locked }: &GroupsProps) -> Html {
+    let refused = use_memo(Rc::clone(trials), |trials| trials.refused());
+    let row = |Topic { example, help }: &Topic| {
         let onclick = app.sends(Msg::Sequence(SequenceChange::Insert(example.clone())));
         html! {
             <li>
-                <button type="button" disabled={is_locked} {onclick}>
-                    <code translate="no">{ example }</code>{ " " }<span>{ help }</span>
+                <button type="button" disabled={*is_locked || refused.contains(example)} {onclick}>
+                    <code translate="no">{ example }</code>{ " " }<span>{ *help }</span>
                 </button>
             </li>
         }
     };
-    let group = |(heading, topics): (&str, Vec<Topic>)| {
-        html! { <><h4>{ heading.to_owned() }</h4><ul>{ for topics.into_iter().map(row) }</ul></> }
+    let group = |(heading, topics): &(&'static str, Vec<Topic>)| {
+        html! { <><h4>{ *heading }</h4><ul>{ for topics.iter().map(row) }</ul></> }
     };
-    html! {
-        <div class="line-topics">
-            { manual::link(&manual::chapter_of(sequence.text()), say!("This system in the manual").to_owned()) }
-            { for topics(sequence.draft(), model.session().run()).map(group) }
-        </div>
-    }
+    groups.iter().map(group).collect()
 }

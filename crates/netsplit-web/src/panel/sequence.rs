@@ -3,12 +3,13 @@
 use js_sys::Reflect;
 use netsplit_words::say;
 use serde_json::{Value, json};
-use wasm_bindgen::JsValue;
-use web_sys::Event;
-use yew::prelude::{Callback, Html, Properties, component, html};
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Event, HtmlElement};
+use yew::prelude::{Callback, Html, Properties, component, html, use_effect_with};
 
 use super::code::Editor;
 use super::line_list;
+use crate::browser;
 use crate::parts::{LESSONS, WRITING};
 use crate::state::drafts::{self, StoredDrafts};
 use crate::state::model::Model;
@@ -83,8 +84,27 @@ fn editor(app: &AppHandle, model: &Model, sequence: &OpenSequence) -> Html {
                 // Until the editor has loaded, and where it is unavailable.
                 <textarea aria-label={name} spellcheck="false" readonly={is_locked} value={text} />
             </sequence-editor>
+            <TakesFocus begun={sequence.begun()} />
         </>
     }
+}
+
+#[derive(PartialEq, Properties)]
+struct FocusProps {
+    begun: Option<u64>,
+}
+
+/// The author of a new sequence can type at once.
+#[component]
+fn TakesFocus(&FocusProps { begun }: &FocusProps) -> Html {
+    use_effect_with(begun, |begun| {
+        let found = || browser::document()?.query_selector("sequence-editor").ok()?;
+        if let Some(editor) = begun.filter(|_| browser::has_keys()).and_then(|_| found()) {
+            // The editor's own method passes the focus on. If that fails, the focus stays where it is.
+            let _taken = editor.unchecked_into::<HtmlElement>().focus();
+        }
+    });
+    Html::default()
 }
 
 /// The type `Results` of `www/editor/sequence.js`.

@@ -50,6 +50,7 @@ mod questions;
 #[path = "../browser/search.rs"]
 mod search_everywhere;
 mod sentences;
+mod sequence_editor;
 mod sequence_gestures;
 mod sequences;
 mod setting_up;

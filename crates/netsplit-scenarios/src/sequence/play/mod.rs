@@ -110,6 +110,11 @@ pub(super) fn play(plan: &Plan) -> Result<Played, Mistake> {
     notation::with(Some(&plan.names), || play_lines(plan)).map_err(|error| Mistake::new(1, error.to_string()))
 }
 
+/// Why an `impossible:` line is not met if its attempt succeeds.
+pub(super) fn possible() -> &'static str {
+    say!("It is possible.")
+}
+
 fn play_lines(plan: &Plan) -> Result<Played, OpenError> {
     let mut player = Player::new(plan, start(plan)?, Past::new(plan));
     let mut start = player.start_script().err();
@@ -225,7 +230,7 @@ impl<'a> Player<'a> {
         self.say(say!("This was only an attempt, and changes nothing.").to_owned());
         let reason = match verdict {
             Verdict::Impossible => return Verdict::Holds,
-            Verdict::Holds => say!("It is possible."),
+            Verdict::Holds => possible(),
             _ => say!("It could not be played, which does not show that it is impossible."),
         };
         self.fail(Failure(Verdict::NotMet, reason.to_owned()))

@@ -76,7 +76,29 @@ impl Show {
         })
     }
 
-    /// The same after one more `show` line.
+    /// An edited text in which `at line 5` still names the line that it named in the earlier text.
+    pub fn following(earlier: &str, edited: String) -> String {
+        let Self { picture: Some((_, own)), opening_line: Some(target), .. } =
+            Self::of_text(&edited, &Names::default())
+        else {
+            return edited;
+        };
+        let [old, mut new] = [earlier, &edited].map(|text| Vec::from_iter(text.split('\n')));
+        let above = old.iter().zip(&new).take_while(|(one, other)| one == other).count();
+        let rest = old[above..].iter().rev().zip(new[above..].iter().rev());
+        let below = rest.take_while(|(one, other)| one == other).count();
+        let has_moved = (old.len() - below + 1..=old.len()).contains(&target)
+            && Self::of_text(earlier, &Names::default()).opening_line == Some(target);
+        let (line, number) = (new[own - 1], target.to_string());
+        let place = line.split('#').next().and_then(|words| words.rfind(&number));
+        let Some(place) = place.filter(|_| has_moved) else { return edited };
+        let moved = (target + new.len() - old.len()).to_string();
+        let line = [&line[..place], &moved, &line[place + number.len()..]].concat();
+        new[own - 1] = &line;
+        new.join("\n")
+    }
+
+    /// What they say after one more `show` line.
     pub(in crate::sequence) fn with(&self, mut words: Words<'_>, names: &Names) -> Read<Self> {
         words.eat(SHOW);
         if words.eat(LANES) {

@@ -104,7 +104,8 @@ impl Component for Gallery {
 
     fn rendered(&mut self, _ctx: &Context<Self>, is_first: bool) {
         // Typing replaces the last search.
-        if let Some(field) = self.field.cast::<HtmlInputElement>().filter(|_| is_first && has_keys()) {
+        if let Some(field) = self.field.cast::<HtmlInputElement>().filter(|_| is_first && browser::has_keys())
+        {
             field.select();
         }
         self.thumbs.watch();
@@ -154,7 +155,7 @@ impl Gallery {
                     placeholder={say!("Search, e.g. stale or split brain")}
                     aria-label={say!("Search the lessons and scenarios")}
                     value={self.search.words.clone()}
-                    autofocus={has_keys()}
+                    autofocus={browser::has_keys()}
                     {oninput}
                 />
                 <div class="gallery-levels" role="group" aria-label={say!("Difficulty")}>
@@ -221,11 +222,6 @@ fn for_authors(app: &AppHandle) -> Html {
             { write_protocol(app, ButtonStyle::Framed) }
         </div>
     }
-}
-
-/// Returns whether a physical keyboard is likely. On a touch screen, autofocus would open a keyboard over the cards.
-fn has_keys() -> bool {
-    !browser::matches("(pointer: coarse)")
 }
 
 /// Finds the card that is hovered or focused.

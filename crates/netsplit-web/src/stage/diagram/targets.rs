@@ -180,7 +180,7 @@ impl Targets<'_> {
         let step = arrow.section + 1;
         let (class, onclick) = match arrow.fate {
             Fate::Withheld if self.takes_lines() => {
-                let menu = self.at_pointer(self.opens_menu(Selection::Link(arrow.id.link)));
+                let menu = self.at_pointer(self.opens_menu(Selection::Message(arrow.id)));
                 let line = self.goes_to(step.max(self.step));
                 let onclick =
                     move |event: MouseEvent| [&line, &menu].iter().for_each(|it| it.emit(event.clone()));

@@ -1,7 +1,7 @@
 //! Changes of the text. Typing and pointing share one undo history.
 
 use netsplit_scenarios::document::limits;
-use netsplit_scenarios::sequence::{self, Draft, Picture, link};
+use netsplit_scenarios::sequence::{self, Draft, Picture, Show, link};
 use netsplit_words::say;
 
 use super::pointing::correct_first;
@@ -126,6 +126,7 @@ impl OpenSequence {
     }
 
     fn remember(&mut self, new: Version) {
+        let new = Version { text: Show::following(self.text(), new.text), ..new };
         if self.earlier.len() == MOST_VERSIONS {
             // The text that was opened stays.
             self.earlier.remove(1);

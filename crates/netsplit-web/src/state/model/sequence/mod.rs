@@ -94,6 +94,8 @@ pub struct OpenSequence {
     offers_answers: bool,
     /// Whether the list of the system's lines is open below the text.
     lists_lines: bool,
+    /// If it was begun under “New”: the model's revision then, which tells it from an earlier new one.
+    begun: Option<u64>,
     /// The lesson and the step whose run it is, if any.
     lesson_run: Option<(String, usize)>,
     anomalies: OnceCell<Vec<Anomaly>>,
@@ -155,6 +157,11 @@ impl OpenSequence {
     /// Whether the list of the system's lines is open below the text.
     pub fn lists_lines(&self) -> bool {
         self.lists_lines
+    }
+
+    /// Set, and different for each, if its author has begun it as a new one.
+    pub fn begun(&self) -> Option<u64> {
+        self.begun
     }
 
     /// Whether all lines play in turn.

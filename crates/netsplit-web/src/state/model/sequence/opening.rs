@@ -13,7 +13,7 @@ use netsplit_words::say;
 use super::{OpenSequence, Version};
 use crate::parts::SEQUENCES;
 use crate::state::model::{Effects, Model};
-use crate::state::msg::{Frame, Origin};
+use crate::state::msg::{Dialog, Frame, Origin};
 use crate::state::wall_lines::with_wall_lines;
 
 /// Checks that the protocol of a link's sequence is loaded. A damaged link needs none.
@@ -66,6 +66,7 @@ impl Model {
             Ok(view) => view,
             Err(error) => return self.ui.refuse(&error.to_string()),
         };
+        let begun = (self.ui.dialog == Some(Dialog::NewSequence)).then_some(self.revision);
         let opened = self.take(at_opening(draft.played().record.clone()), Vec::new(), false, origin);
         // Whoever returns to a text can still undo its last changes.
         let same = self.sequence.take().filter(|left| left.text() == text);
@@ -81,6 +82,7 @@ impl Model {
             lists_lines,
             wants_text,
             offers_answers,
+            begun,
             ..OpenSequence::new(draft, cursor)
         };
         self.ui.tool = Default::default();
@@ -159,6 +161,7 @@ impl OpenSequence {
             wants_text: false,
             offers_answers: true,
             lists_lines: false,
+            begun: None,
             lesson_run: None,
             anomalies: OnceCell::new(),
         }

@@ -64,10 +64,10 @@ impl OpenSequence {
         };
         let groups = match of {
             Selection::Node(id) if !run.topology().contains(id) => return None,
-            Selection::Node(id) if id.is_client() => items(offers::of_client(run, id)),
+            Selection::Node(id) if id.is_client() => items(offers::of_client(&self.draft, run, id)),
             Selection::Node(id) => items(offers::of_server(&self.draft, run, id)),
             Selection::Link(link) => items(offers::of_link(&self.draft, run, link)),
-            Selection::Message(id) => items(offers::of_link(&self.draft, run, id.link)),
+            Selection::Message(id) => items(offers::of_message(&self.draft, run, id)),
             Selection::Wall(id) => {
                 let remove = Action::Intervene { what: Intervention::RemoveWall(id), sketch: None };
                 let all = [("heal", remove), (say!("Move the wall"), Action::Grab(of))];
