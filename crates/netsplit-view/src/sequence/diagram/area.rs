@@ -62,6 +62,10 @@ pub(super) struct Areas {
 
 impl Areas {
     const ROW: f64 = 48.0;
+    /// An area is long if it spans more rows than this. Only late arrows and walls do.
+    const LONG: usize = 16;
+    /// A row with so many areas takes no long one. Nothing could avoid them all, and each would slow every search.
+    const CROWDED: usize = 24;
 
     fn rows_of(area: &Area) -> [usize; 2] {
         area.bounds().map(|corner| (corner.y / Self::ROW) as usize)
@@ -72,7 +76,8 @@ impl Areas {
         if self.rows.len() <= last {
             self.rows.resize_with(last + 1, Vec::new);
         }
-        self.rows[first..=last].iter_mut().for_each(|row| row.push(area));
+        let takes = |row: &&mut Vec<Area>| last - first <= Self::LONG || row.len() < Self::CROWDED;
+        self.rows[first..=last].iter_mut().filter(takes).for_each(|row| row.push(area));
     }
 
     /// The areas that overlap this one, each once.
