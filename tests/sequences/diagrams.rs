@@ -103,7 +103,12 @@ impl Case {
                 .is_some_and(|(it, index)| it.interventions.contains(&index));
             let answers_heartbeat = facts.answers.contains(&sent.kind)
                 && self.question(*step).is_some_and(|kind| facts.routine.contains(&kind));
+            let has_box = |at: &Step| self.diagram.boxes.iter().any(|it| it.step == *at);
+            let is_idle_relay = self.draft.text().starts_with("broadcast")
+                && self.question(*step) == Some(sent.kind)
+                && !self.trace.arrived.get(id).is_some_and(has_box);
             let may_be_left_out = facts.routine.contains(&sent.kind)
+                || is_idle_relay
                 || answers_heartbeat
                 || is_supplied
                 || id.link.from == id.link.to
@@ -248,13 +253,15 @@ fn is_state(run: &dyn Run, placed: &PlacedBox) -> bool {
             first.trim_start_matches("x=") == latest_value(run, placed.node).unwrap_or("nothing".to_owned())
         }
         Aspect::Details => placed.cells.iter().all(|(cell, _)| facts.details.contains(&cell.label)),
+        Aspect::Discarded => *first == facts.marks.discarded[0],
         Aspect::Commit => *first == format!("#{} committed", view.logs().next().unwrap().settled),
         Aspect::Log => {
             let entries = &view.logs().next().unwrap().entries;
             let cells = placed.cells.iter().map(|(cell, _)| cell).filter(|cell| !cell.label.starts_with('#'));
             entries.is_empty() == (first == "empty")
                 && cells.rev().zip(entries.iter().rev()).all(|(cell, entry)| {
-                    cell.label == value_at(entry.index).unwrap_or(entry.label.replace("·", "no-op"))
+                    cell.label.trim_start_matches("x=")
+                        == value_at(entry.index).unwrap_or(entry.label.replace("·", "no-op"))
                         && cell.subscript.is_none_or(|epoch| epoch == entry.epoch)
                         && cell.is_open != entry.settled
                 })

@@ -10,7 +10,7 @@ use crate::Names;
 
 /// The name of the constant.
 pub(crate) const SHOW: &str = "SHOW";
-const ENTRIES: [&str; 20] = [
+const ENTRIES: [&str; 25] = [
     "names",
     "layout",
     "children",
@@ -31,6 +31,11 @@ const ENTRIES: [&str; 20] = [
     "quiet",
     "store",
     "writes",
+    "cut",
+    "bar",
+    "discarded",
+    "vector",
+    "relays",
 ];
 /// The entries that each ask for a figure.
 const FIGURES: [&str; 4] = ["plot", "total", "clock", "blocks"];
@@ -66,6 +71,23 @@ pub struct Show {
     pub store: Option<String>,
     /// The two lists with the keys and the values of the writes in a server's log.
     pub writes: Vec<String>,
+    /// What the diagram of a sequence marks.
+    pub marks: Marks,
+}
+
+/// The marks that textbooks draw in a space-time diagram.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Marks {
+    /// The field that gets a value when a server records its state for a snapshot.
+    pub cut: Option<String>,
+    /// What a bar is called, and the field that has a value while it lasts.
+    pub bar: Option<(String, String)>,
+    /// The field that lists the writes which a server has discarded.
+    pub discarded: Option<String>,
+    /// The field of a message that is its vector time.
+    pub vector: Option<String>,
+    /// The messages that servers pass on.
+    pub relays: Vec<String>,
 }
 
 /// The fields that are written at each server.
@@ -112,6 +134,13 @@ impl Show {
             quiet: reader.among("quiet", &names.messages),
             store: reader.field("store"),
             writes: reader.fields("writes"),
+            marks: Marks {
+                cut: reader.field("cut"),
+                bar: reader.bar(),
+                discarded: reader.field("discarded"),
+                vector: reader.texts("vector").pop(),
+                relays: reader.among("relays", &names.messages),
+            },
         };
         (show, reader.warnings)
     }
@@ -206,6 +235,16 @@ impl Reader<'_> {
         known
     }
 
+    fn bar(&mut self) -> Option<(String, String)> {
+        let map = self.entries.get("bar")?.as_map_ref().ok().filter(|map| map.len() == 1);
+        let Some((name, field)) = map.as_ref().and_then(|map| map.iter().next()) else {
+            self.warnings
+                .push(say!("SHOW.bar must be a map with one entry, from a name to a field").to_owned());
+            return None;
+        };
+        Some((name.replace('_', " "), self.existing("bar", field)?))
+    }
+
     fn limit(&mut self) -> Option<i64> {
         let limit = self.entries.get("limit")?.as_int().ok();
         if limit.is_none() {
@@ -297,6 +336,10 @@ mod tests {
             (r#"#{ arrows: [7] }"#, "this.7 is never set"),
             (r#"#{ quiet: "ping" }"#, "not ping"),
             (r#"#{ trouble: "stuck" }"#, "not stuck"),
+            (r#"#{ bar: "next" }"#, "SHOW.bar must be a map with one entry"),
+            (r#"#{ bar: #{ lease: "holder" } }"#, "this.holder is never set"),
+            (r#"#{ cut: "recorded" }"#, "this.recorded is never set"),
+            (r#"#{ relays: "ping" }"#, "not ping"),
             ("#{ children: 3 }", "SHOW.children has no effect without SHOW.layout"),
         ] {
             let script = script(show);

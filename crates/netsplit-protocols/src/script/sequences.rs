@@ -7,6 +7,7 @@ use netsplit_sim::describe::notation::Names;
 use netsplit_sim::describe::sequence_facts::{
     Clocks, FieldValue, OwnLine, ParameterKind, ScriptFacts, ScriptState, SequenceFacts, Trial,
 };
+use netsplit_sim::describe::state_facts::{Bar, LaneMarks};
 use netsplit_sim::extension::sequence::Sequence;
 use netsplit_sim::history::Operation;
 use netsplit_sim::id::MessageId;
@@ -175,6 +176,21 @@ impl ScriptState for State<'_> {
         matches!(self.world.message(id), Some(Message::Own(_, called, _)) if called.is_answer)
     }
 
+    fn is_relayed(&self, id: MessageId) -> bool {
+        let Some(Message::Own(name, ..)) = self.world.message(id) else { return false };
+        let script = &self.world.config().script;
+        script
+            .show()
+            .is_some_and(|show| show.marks.relays.contains(&script.names().messages[usize::from(*name)]))
+    }
+
+    fn vector_in(&self, id: MessageId) -> Option<String> {
+        let Some(Message::Own(_, _, body)) = self.world.message(id) else { return None };
+        let counts = body.get(self.world.config().script.show()?.marks.vector.as_ref()?)?.items()?;
+        let counts = Vec::from_iter(counts.iter().map(Data::to_string)).join(",");
+        (counts.chars().count() <= LONGEST).then(|| ["[", &counts, "]"].concat())
+    }
+
     fn words_in(&self, id: MessageId) -> Vec<String> {
         let Some(Message::Own(_, _, body)) = self.world.message(id) else { return Vec::new() };
         if let Some((_, value)) = written_value(body, &self.sequence.names) {
@@ -202,6 +218,29 @@ fn written_value(body: &Data, names: &Names) -> Option<(String, String)> {
     Some((body.get("key")?.text()?, names.value(body.get("value")?.value().as_int().ok()?)))
 }
 
+/// A client's write, with its key if there are several.
+fn write_label(write: &Data, names: &Names) -> Option<String> {
+    let (key, value) = written_value(write, names)?;
+    Some(if names.keys.len() > 1 { [key, value].join("=") } else { value })
+}
+
+/// The values of the fields that `SHOW` names for the marks on a lane.
+pub(super) fn marks(config: &Config, state: &Data) -> LaneMarks {
+    let Some((show, sequence)) = config.script.show().zip(config.sequence.as_ref()) else {
+        return LaneMarks::default();
+    };
+    let value = |field: &String| state.get(field).filter(|value| !value.value().is_unit());
+    let bar =
+        |(name, field): &(String, String)| Some(Bar { name: name.clone(), value: value(field)?.to_string() });
+    let discarded = show.marks.discarded.as_ref().and_then(|field| value(field)?.items()).unwrap_or_default();
+    let label = |write: &Data| write_label(write, &sequence.names).unwrap_or_else(|| write.to_string());
+    LaneMarks {
+        is_past_cut: show.marks.cut.as_ref().and_then(value).is_some(),
+        bar: show.marks.bar.as_ref().and_then(bar),
+        discarded: discarded.iter().map(label).collect(),
+    }
+}
+
 /// The fields of a message that `SHOW.carries` names, unless they are empty.
 fn carried(config: &Config, body: &Data) -> Vec<Data> {
     let names = config.script.show().into_iter().flat_map(|show| &show.carries);
@@ -214,8 +253,8 @@ fn carried(config: &Config, body: &Data) -> Vec<Data> {
 /// What a diagram writes after the name of a message, if that is more than the one field which the stage shows.
 pub(super) fn content(config: &Config, message: &Message) -> Option<String> {
     let (Message::Own(_, _, body), Some(sequence)) = (message, &config.sequence) else { return None };
-    if let Some((key, value)) = written_value(body, &sequence.names) {
-        return Some(if sequence.names.keys.len() > 1 { [key, value].join("=") } else { value });
+    if let Some(write) = write_label(body, &sequence.names) {
+        return Some(write);
     }
     let text = match &Vec::from_iter(carried(config, body).iter().map(Data::to_string))[..] {
         [] if body.names().len() > 1 && Scripted::message_label(config, message) == MessageLabel::Kind => {
@@ -252,6 +291,7 @@ pub(super) fn details(config: &Config, id: NodeId, state: &Data) -> Vec<String> 
         let text = server.unwrap_or_else(|| without_brackets(&value));
         match text.as_str() {
             "true" => Some(words),
+            _ if value.value().is_unit() => Some(say!("no {field}", field = words)),
             _ => (text.chars().count() <= LONGEST).then(|| [words, text].join(" ")),
         }
     };

@@ -132,6 +132,7 @@ impl Describe for Scripted {
         ServerFacts {
             progress,
             details: up.map(|machine| sequences::details(config, id, &machine.state)).unwrap_or_default(),
+            marks: up.map(|machine| sequences::marks(config, &machine.state)).unwrap_or_default(),
             stage_badge: Some(badge),
             beside: chosen.map(|fields| fields.beside.clone()),
             is_in_trouble: show.zip(role).is_some_and(|(show, role)| show.trouble.contains(role)),

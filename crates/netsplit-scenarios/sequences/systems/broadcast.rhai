@@ -8,6 +8,8 @@ const SHOW = #{
     label: "delivered",
     beside: ["delivers", "holds_back"],
     carries: "text",
+    vector: "vector",
+    relays: "message",
 };
 
 fn first_boot() {
@@ -41,7 +43,13 @@ fn act_broadcasts(word) {
 fn on_forward(from, m) { this.send_to_all(m.text); }
 
 fn send_to_all(text) {
-    this.accept(#{ text: text, sender: me, before: this.counts }, true);
+    let m = #{ text: text, sender: me, before: this.counts };
+    if ORDER == "causal" {
+        // Its vector time counts the message itself too.
+        m.vector = this.counts;
+        m.vector[me - 1] += 1;
+    }
+    this.accept(m, true);
 }
 
 fn on_message(from, m) {

@@ -11,6 +11,7 @@ const SHOW = #{
     beside: "leader",
     arrows: "leader",
     carries: "count",
+    discarded: "discarded",
 };
 
 fn first_boot() {
@@ -173,6 +174,7 @@ fn act_follows(server) {
         }
     });
     this.joining = server;
+    this.discarded = [];
     send(server, "follow");
 }
 
@@ -191,6 +193,7 @@ fn on_log(from, m) {
             this.data[this.keys[place]] = this.values[place];
             kept += 1;
         } else {
+            this.discarded.push(#{ key: this.keys[place], value: this.values[place] });
             say("{node} discards {value}, which {node} lacks.", me, this.values[place], from);
         }
     }

@@ -13,6 +13,7 @@ const SHOW = #{
     beside: ["holder", "value"],
     arrows: "holder",
     carries: ["token", "value"],
+    bar: #{ lease: "holder" },
 };
 
 fn lock() { 1 }

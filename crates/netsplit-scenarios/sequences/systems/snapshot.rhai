@@ -7,7 +7,11 @@ const ON_DISK = [
     "balance", "initial", "has_traded",
     "recorded", "in_channels", "in_transit", "listening",
 ];
-const SHOW = #{ inside: "balance", beside: ["recorded", "in_transit"] };
+const SHOW = #{
+    inside: "balance",
+    beside: ["recorded", "in_transit"],
+    cut: "recorded",
+};
 
 fn first_boot() {
     this.initial = 100;

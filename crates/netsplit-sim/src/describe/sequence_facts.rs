@@ -165,6 +165,10 @@ pub trait ScriptState {
     fn writes(&self, server: NodeId) -> Option<Vec<Operation>>;
     /// Whether an in-flight message goes to the sender of the one whose handler has sent it.
     fn is_answer(&self, id: MessageId) -> bool;
+    /// Whether an in-flight message is of a kind that servers pass on, so that most of its copies change nothing.
+    fn is_relayed(&self, id: MessageId) -> bool;
+    /// The vector time that an in-flight message carries, as `[1,0,0]`.
+    fn vector_in(&self, id: MessageId) -> Option<String>;
     /// The numbers and words that an in-flight message carries.
     fn words_in(&self, id: MessageId) -> Vec<String>;
     /// The units of work that handlers have done on this thread.

@@ -45,6 +45,28 @@ pub struct ServerFacts {
     pub timestamps: Vec<(u32, crate::clock::LocalTime)>,
     /// Further parts of its state, each in the few words of a box in a diagram: `A for S3`.
     pub details: Vec<String>,
+    /// What a diagram marks on its lane.
+    pub marks: LaneMarks,
+}
+
+/// The marks that textbooks draw on a server's lane.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct LaneMarks {
+    /// Whether it has recorded its state for a snapshot. The cut passes its lane where it does so.
+    pub is_past_cut: bool,
+    /// What it grants for a limited time, if anything.
+    pub bar: Option<Bar>,
+    /// The writes that it has discarded last.
+    pub discarded: Vec<String>,
+}
+
+/// Something that lasts for a while.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Bar {
+    /// What it is: `lease`.
+    pub name: String,
+    /// Another value begins another bar.
+    pub value: String,
 }
 
 /// What a server knows of ballots.

@@ -41,7 +41,13 @@ pub fn store(picture: &StorePicture, top: f64, cell: f64) -> Content {
         let digit = |subscript: char| u64::from(subscript).saturating_sub('₀'.into());
         let epoch =
             cell.epoch.chars().fold(0_u64, |number, it| number.saturating_mul(10).saturating_add(digit(it)));
-        Entry { cell: cell.clone(), epoch, kind: conventions::entry_kind(&cell.label), is_doomed: false }
+        Entry {
+            cell: cell.clone(),
+            epoch,
+            kind: conventions::entry_kind(&cell.label),
+            is_doomed: false,
+            is_typed: false,
+        }
     };
     let entries = cells.iter().map(entry).collect();
     store_at(picture, &NodeFacts { entries, ..NodeFacts::default() }, Point::new(0.0, top), cell)

@@ -50,9 +50,9 @@ struct Drawn {
 }
 
 impl Drawn {
-    fn of_story(story: &Story, width: f64) -> Self {
+    fn of_story(draft: &Draft, story: &Story, width: f64) -> Self {
         let legend = story.legend.iter().map(|legend| TextStyle::Note.of(legend)).collect();
-        Self { diagram: Diagram::of(story, width), description: story.description(), legend }
+        Self { diagram: Diagram::of(&story.for_file(draft), width), description: story.description(), legend }
     }
 
     fn of_figure(Figure { diagram, notes, description, .. }: Figure) -> Self {
@@ -70,7 +70,7 @@ impl Sheet {
             Self::in_one_column(draft, room.map_or(PRINT_WIDTH, |room| room.width), room, page)?;
         let Some((story, room)) = story.zip(room) else { return Ok(best) };
         for count in 2..=MOST_COLUMNS {
-            let drawn = Drawn::of_story(&story, COLUMN_WIDTH.min(room.width / count as f64));
+            let drawn = Drawn::of_story(draft, &story, COLUMN_WIDTH.min(room.width / count as f64));
             let other = Self::arranged(draft, drawn, count, Some(room), page);
             // More columns are harder to follow, so they must be worth it.
             let gain = if best.scale() < 1.0 { 1.0 } else { 1.1 };
@@ -100,7 +100,7 @@ impl Sheet {
         let mut end = open_read(&draft.played().record)?;
         end.seek(end.until())?;
         let story = Story::of(draft, &anomalies::find(draft, &*end))?;
-        Ok((Self::arranged(draft, Drawn::of_story(&story, width), 1, room, page), Some(story)))
+        Ok((Self::arranged(draft, Drawn::of_story(draft, &story, width), 1, room, page), Some(story)))
     }
 
     fn arranged(
@@ -228,14 +228,24 @@ fn write(markup: &mut Markup, theme: Theme, lines: &[Remark], top: f64) {
     }
 }
 
-/// Divides the diagram into at most so many parts of similar height, between lines and where no message is late.
+/// Divides the diagram into at most so many parts of similar height, between lines and where neither an arrow nor a cut
+/// passes.
 fn columns(diagram: &Diagram, count: usize) -> Vec<Range<f64>> {
-    let is_free = |y: &f64| diagram.arrows.iter().all(|arrow| arrow.to.y < *y || arrow.from.y > *y);
+    let lines = diagram.arrows.iter().map(|arrow| [arrow.from, arrow.to]).chain(diagram.cut.iter().copied());
+    let mut crossing = vec![false; diagram.bands.len()];
+    for [one, other] in lines {
+        let first = diagram.bands.partition_point(|[top, _]| *top < one.y.min(other.y));
+        let end = diagram.bands.partition_point(|[top, _]| *top <= one.y.max(other.y));
+        crossing[first..end].fill(true);
+    }
+    let free =
+        diagram.bands.iter().zip(crossing).filter(|([top, bottom], is_crossed)| top < bottom && !is_crossed);
+    let free = Vec::from_iter(free.map(|([top, _], _)| *top));
     let mut columns = Vec::new();
     let mut top = 0.0;
     for left in (2..=count).rev() {
         let ideal = top + (diagram.height - top) / left as f64;
-        let breaks = diagram.bands.iter().map(|[y, _]| *y).filter(|y| *y > top).filter(is_free);
+        let breaks = free.iter().copied().filter(|y| *y > top);
         let Some(bottom) = breaks.min_by_key(|y| (y - ideal).abs() as u64) else { break };
         columns.push(top..bottom);
         top = bottom;

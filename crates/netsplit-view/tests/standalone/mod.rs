@@ -1,6 +1,7 @@
 //! Standalone images of real runs.
 
 mod diagrams;
+mod marks;
 mod strips;
 
 use expect_test::expect_file;

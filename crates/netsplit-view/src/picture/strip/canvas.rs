@@ -3,6 +3,7 @@
 use super::table::{Cell, Sign};
 use crate::geometry::Point;
 use crate::picture::markup::{Anchor, Markup, Tag, path, rect, text};
+use crate::sequence::diagram::layout::{SUBSCRIPT_DROP, SUBSCRIPT_SIZE, subscript_width};
 use crate::svg::ink::{Role, Theme};
 use crate::svg::measure::{self, Weight};
 
@@ -115,14 +116,17 @@ impl Canvas {
             );
         };
         // Viewers disagree on how to centre a text with a `tspan`.
-        let joint =
-            (width + TextStyle::Strong.width(&cell.label) - TextStyle::Answer.width(&epoch)) / 2.0 - 1.0;
-        self.label(TextStyle::Strong, &cell.label, at + Point::new(joint, 0.0), Anchor::End);
-        self.label(TextStyle::Answer, &epoch, at + Point::new(joint + 1.0, 2.0), Anchor::Start);
+        let joint = (width + TextStyle::Strong.width(&cell.label) - subscript_width(&epoch)) / 2.0 - 1.0;
+        self.label(TextStyle::Strong, &cell.label, at + Point::new(joint, -1.0), Anchor::End);
+        let baseline = 0.35 * TextStyle::Strong.font().0 - 1.0 + SUBSCRIPT_DROP;
+        let tag =
+            text(at + Point::new(joint + 1.5, baseline), Anchor::Start).font(SUBSCRIPT_SIZE, Weight::Plain);
+        self.markup.words(tag.fill(self.theme.colour(Role::Ink)), &epoch);
     }
 }
 
 pub(super) fn cell_width(cell: &Cell) -> f64 {
-    let epoch = cell.epoch.map_or(0.0, |epoch| TextStyle::Note.width(&epoch.to_string()));
+    let epoch =
+        cell.epoch.filter(|epoch| *epoch > 0).map_or(0.0, |epoch| subscript_width(&epoch.to_string()));
     TextStyle::Strong.width(&cell.label) + epoch + 2.0 * CELL_PADDING
 }

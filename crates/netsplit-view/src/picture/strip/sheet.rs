@@ -82,8 +82,13 @@ fn legend(canvas: &mut Canvas, panels: &[Panel], top: f64, right: f64) -> f64 {
         let at = add(canvas, SAMPLE + SPACE, sample.state());
         canvas.cell(&sample, at, SAMPLE);
     }
-    if let Some(epoch) = entries().next().and(panels.iter().find_map(|it| it.table.epoch_name.as_ref())) {
-        add(canvas, 0.0, &say!("subscript: the entry’s {epoch}", epoch));
+    if let Some(epoch) = panels.iter().find_map(|it| it.table.epoch_name.as_ref()) {
+        if entries().any(|cell| cell.epoch == Some(0) && cell.label == cell.hue.to_string()) {
+            add(canvas, 0.0, &say!("number alone: the entry’s {epoch}", epoch));
+        }
+        if entries().any(|cell| cell.epoch > Some(0)) {
+            add(canvas, 0.0, &say!("subscript: the entry’s {epoch}", epoch));
+        }
     }
     next.y + LEGEND_LINE / 2.0
 }

@@ -37,7 +37,7 @@ pub(super) struct Row {
 #[derive(Clone, PartialEq)]
 pub(super) struct Cell {
     pub(super) label: String,
-    /// Only an entry of a log has one.
+    /// Only an entry of a log has one. It is 0 if the entry gets no subscript.
     pub(super) epoch: Option<u64>,
     /// Selects the colour: by epoch, or else by value.
     pub(super) hue: u64,
@@ -151,6 +151,10 @@ impl Row {
 
 impl Cell {
     fn of_entry(run: &dyn Run, server: NodeId, entry: &Entry) -> Self {
+        if entry.is_typed {
+            let label = entry.epoch.to_string();
+            return Self { label, epoch: Some(0), hue: entry.epoch, is_committed: entry.cell.settled };
+        }
         let view = run.node_in(server, Window { first: Some(entry.cell.index), width: 1 });
         let operation = run.state_facts().server(server, &view).operations.pop().map(|(_, it)| it);
         let label = operation.map_or_else(|| entry.cell.label.clone(), |it| answers::label(run, &it));

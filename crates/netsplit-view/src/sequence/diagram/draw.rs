@@ -3,8 +3,8 @@
 use std::ops::Range;
 
 use super::area::Area;
-use super::layout::{Arrow, Diagram, FONT_SIZE, HEAD_HEIGHT, Span, SpanKind, Text};
-use super::story::{Cell, Ending, TextStyle};
+use super::layout::{Arrow, Diagram, FONT_SIZE, HEAD_HEIGHT, SUBSCRIPT_DROP, Span, SpanKind, Text};
+use super::story::{Aspect, Cell, Ending, Fate, TextStyle};
 use crate::geometry::Point;
 use crate::svg::element::{Content, Element, element};
 use crate::svg::path_data::{num, path};
@@ -41,12 +41,19 @@ pub fn body(diagram: &Diagram, heights: Range<f64>) -> Vec<Content> {
     all.push(line("diagram-leader", leaders.map(|ends| path(ends, false)).collect()));
     let left = diagram.lanes.first().map_or(0.0, |lane| lane.x - 2.0 * BAR);
     all.extend(texts().filter(|text| text.area.bounds()[1].x > left).map(|text| ground(&text.area)));
+    let cut = diagram
+        .cut
+        .iter()
+        .filter(|[one, other]| one.y.min(other.y) < heights.end && one.y.max(other.y) >= heights.start);
+    all.push(line("diagram-snapshot", cut.map(|ends| path(ends, false)).collect()));
     all.extend(diagram.arrows.iter().filter(is_inside).flat_map(arrow));
     let crashes = diagram.crashes.iter().filter(|at| heights.contains(&at.y));
     all.push(line("diagram-crash", crashes.map(|at| cross(*at, 5.0)).collect()));
     all.extend(diagram.marks.iter().cloned());
-    let cells = diagram.boxes.iter().flat_map(|placed| &placed.cells);
-    all.extend(cells.filter(|(_, area)| heights.contains(&area.centre.y)).map(|(it, area)| cell(it, area)));
+    for placed in &diagram.boxes {
+        let cells = placed.cells.iter().filter(|(_, area)| heights.contains(&area.centre.y));
+        all.extend(cells.map(|(it, area)| cell(it, area, placed.aspect == Aspect::Discarded)));
+    }
     all.extend(texts().map(text));
     all
 }
@@ -85,6 +92,7 @@ fn lasting(&Span { kind, x, top, bottom }: &Span) -> [Content; 2] {
         SpanKind::Request(Ending::Answered) => [bar("diagram-bar"), Content::Nothing],
         SpanKind::Request(Ending::Wrong) => [bar("diagram-bar is-wrong"), Content::Nothing],
         SpanKind::Request(Ending::Unserved) => [bar("diagram-bar is-open"), Content::Nothing],
+        SpanKind::Bar => [along("diagram-lasting"), Content::Nothing],
         SpanKind::Fence(_) => [along("diagram-fence"), Content::Nothing],
         SpanKind::Wall(_) => {
             let heights = (0..).map(|number| top + 2.0 * BAR * f64::from(number));
@@ -100,7 +108,7 @@ fn arrow(arrow: &Arrow) -> [Content; 2] {
     let along = (arrow.to - arrow.from) * (1.0 / arrow.from.distance(arrow.to).max(1.0));
     let margin = |is_client| if is_client { BAR } else { 0.5 };
     let start = arrow.from + along * margin(arrow.id.link.from.is_client());
-    if arrow.fate.is_lost() {
+    if arrow.fate.is_lost() && arrow.fate != Fate::InFlight {
         return [
             line("diagram-arrow is-lost", path(&[start, arrow.to], false)),
             line("diagram-loss", cross(arrow.to, 3.2)),
@@ -108,10 +116,11 @@ fn arrow(arrow: &Arrow) -> [Content; 2] {
     }
     let tip = arrow.to - along * (margin(arrow.id.link.to.is_client()) + 0.5);
     let (base, side) = (tip - along * 7.5, Point::new(-along.y, along.x) * 2.7);
-    [
-        line("diagram-arrow", path(&[start, base], false)),
-        line("diagram-head", path(&[tip, base + side, base - side], true)),
-    ]
+    let (shaft, head) = match arrow.fate {
+        Fate::InFlight => ("diagram-arrow is-lost", "diagram-head is-open"),
+        _ => ("diagram-arrow", "diagram-head"),
+    };
+    [line(shaft, path(&[start, base], false)), line(head, path(&[tip, base + side, base - side], true))]
 }
 
 /// The transformation that turns an area's content about its centre, unless it is upright.
@@ -169,14 +178,19 @@ fn text(Text { words, area, is_flush_left, .. }: &Text) -> Content {
 }
 
 /// A subscript is a text of its own, because viewers disagree on how to centre a `tspan`.
-fn cell(cell: &Cell, area: &Area) -> Content {
+fn cell(cell: &Cell, area: &Area, is_struck: bool) -> Content {
     let class = [Some("diagram-cell"), cell.colour, cell.is_open.then_some("is-open")];
-    let joint = area.centre + Point::new(area.width / 2.0 - cell.subscript_width() - 3.0, 0.0);
+    let joint = area.centre + Point::new(cell.width() / 2.0 - cell.subscript_width() - 3.0, -1.0);
     let (at, anchor) = if cell.subscript.is_some() { (joint, "end") } else { (area.centre, "middle") };
-    let subscript =
-        |epoch: u64| words(&epoch.to_string(), TextStyle::Label, joint + Point::new(1.5, 2.0), "start");
+    let subscript = |epoch: u64| {
+        let y = joint.y + BASELINE + SUBSCRIPT_DROP;
+        element!("text", "class" = "diagram-subscript", "x" = joint.x + 1.5, "y" = y).words(epoch.to_string())
+    };
+    let half = Point::new(area.width / 2.0 + 2.0, -area.height / 2.0);
+    let strike = is_struck.then(|| path(&[area.centre - half, area.centre + half], false));
     let parts = vec![
         frame(area, None, Some(3.0)),
+        line("diagram-strike", strike.unwrap_or_default()),
         words(&cell.label, TextStyle::Strong, at, anchor).into(),
         cell.subscript.map(subscript).into(),
     ];

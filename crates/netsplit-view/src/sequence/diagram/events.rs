@@ -138,8 +138,14 @@ impl<'a> Placer<'a> {
     }
 
     /// Writes a few words to the right of the next place on a lane, and returns that place.
+    ///
+    /// The place is below all earlier lines, and above all later ones. Otherwise a message that is lost for another
+    /// reason could seem to be lost to a crash.
     fn add_note(&mut self, process: ProcessId, words: Remark) -> Point {
-        self.ends[process] += STEP;
+        let ends = self.ends.iter().copied().chain(self.arrows.iter().map(|(_, arrow)| arrow.to.y));
+        let y = ends.fold(self.ends[process] + STEP / 2.0, f64::max) + STEP / 2.0;
+        self.ends.fill(y - STEP / 2.0);
+        self.ends[process] = y;
         let at = Point::new(self.x(process), self.ends[process]);
         self.write_beside(at, 1.0, words);
         at
@@ -219,7 +225,11 @@ impl<'a> Placer<'a> {
             end.y += CLEARANCE;
         }
         self.ends[sender] = self.ends[sender].max(end.y - STEP / 2.0);
-        self.add_arrow(index, Fate::Withheld, end);
+        self.add_arrow(
+            index,
+            if fate == stated::Fate::InTransit { Fate::InFlight } else { Fate::Withheld },
+            end,
+        );
     }
 
     fn link(&self, from: ProcessId, to: ProcessId) -> Link {
@@ -445,6 +455,7 @@ fn description(execution: &Execution) -> String {
 fn deed(execution: &Execution, id: EventId) -> Option<String> {
     let receiver = |message: &Message| match (message.fate, &execution.processes[message.to]) {
         (stated::Fate::Received(_) | stated::Fate::Kept, name) => name.clone(),
+        (stated::Fate::InTransit, name) => say!("{name} (in flight)", name),
         (_, name) => say!("{name} (lost)", name),
     };
     let label = Some(execution.label(id)).filter(|label| !label.is_empty()).unwrap_or("…");

@@ -52,11 +52,14 @@ impl Figure {
 fn inquiry(execution: &Execution, line: &LineResult, is_question: bool) -> Vec<Remark> {
     let cut =
         execution.cuts.iter().position(|cut| cut.line == line.number).filter(|_| execution.cuts.len() > 1);
-    let cut = cut.map(|cut| format!(" ({})", events::cut_name(execution, cut))).unwrap_or_default();
-    let heading = match is_question {
-        true => TextStyle::Strong.of([&capital(line.text.trim_end_matches('?')), "?", &cut].concat()),
-        false => TextStyle::Note.of([&line.text, " ✓", &cut].concat()),
+    let cut = cut.map(|cut| events::cut_name(execution, cut));
+    let heading = if is_question {
+        let cut = cut.map(|cut| format!(" ({cut})")).unwrap_or_default();
+        [line.text.trim_end_matches('?'), "?", &cut].concat()
+    } else {
+        cut.unwrap_or_else(|| say!("cut").to_owned())
     };
+    let heading = TextStyle::Strong.of(capital(&heading));
     [heading].into_iter().chain(line.sentences.iter().map(|sentence| TextStyle::Label.of(sentence))).collect()
 }
 

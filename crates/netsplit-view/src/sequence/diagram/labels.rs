@@ -73,6 +73,7 @@ impl Obstacles {
                 crosses.add(Area::upright(arrow.to, 7.0, 7.0));
             }
         }
+        diagram.cut.iter().for_each(|[from, to]| walls.add(Area::of_line(*from, *to)));
         for span in diagram.spans.iter().filter(|it| !matches!(it.kind, SpanKind::Crashed | SpanKind::Paused))
         {
             let centre = Point::new(span.x, span.top.midpoint(span.bottom));

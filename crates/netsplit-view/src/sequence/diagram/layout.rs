@@ -10,8 +10,12 @@ use crate::geometry::Point;
 use crate::svg::element::Content;
 use crate::svg::measure::{self, Weight};
 
-/// The size of all text, which is 9 points where the diagram has its [print width](crate::picture::PRINT_WIDTH).
+/// The size of all text but subscripts, which is 9 points where the diagram has its [print width](crate::picture::PRINT_WIDTH).
 pub const FONT_SIZE: f64 = 12.0;
+/// A subscript that is nearly as large as its value would be read as a further digit.
+pub(crate) const SUBSCRIPT_SIZE: f64 = 9.0;
+/// How far its baseline is below that of the value.
+pub(crate) const SUBSCRIPT_DROP: f64 = 3.5;
 /// The distance between two lines of text.
 pub(crate) const LINE_HEIGHT: f64 = 15.0;
 /// The height of the row of names above the lanes.
@@ -49,6 +53,8 @@ pub struct Diagram {
     pub crashes: Vec<Point>,
     /// The lines that lead from an arrow to a label which has found no room beside it.
     pub leaders: Vec<[Point; 2]>,
+    /// The straight parts of a snapshot's cut.
+    pub cut: Vec<[Point; 2]>,
     /// What only a transcript has, such as dots, cuts and bars. It is drawn above the arrows.
     pub marks: Vec<Content>,
 }
@@ -127,6 +133,8 @@ pub enum SpanKind {
     Paused,
     /// A client waits.
     Request(Ending),
+    /// A server grants something for a limited time, such as a lease.
+    Bar,
     /// Nothing passes between two lanes.
     Wall(WallId),
     /// One side of a lane that is cut off from some others.
@@ -143,9 +151,13 @@ impl TextStyle {
     }
 }
 
+pub(crate) fn subscript_width(digits: &str) -> f64 {
+    measure::ample_width(digits, SUBSCRIPT_SIZE, Weight::Plain) + 1.0
+}
+
 impl Cell {
     pub(super) fn subscript_width(&self) -> f64 {
-        self.subscript.map_or(0.0, |epoch| TextStyle::Note.width(&epoch.to_string()))
+        self.subscript.map_or(0.0, |epoch| subscript_width(&epoch.to_string()))
     }
 
     pub(super) fn width(&self) -> f64 {
@@ -230,6 +242,9 @@ fn add_section(rows: &mut Rows<'_>, section: &Section, column: f64) {
     let line = [TextStyle::Note.of(&section.text)];
     let width = rows.width();
     let top = rows.begin_section();
+    if section.text.is_empty() && section.events.is_empty() && section.remarks.is_empty() {
+        return rows.skip_section();
+    }
     let (beside, across) = (column - 2.0 * MARGIN, width - 2.0 * MARGIN);
     let below_line = match (column > 0.0, section.is_evident) {
         (true, _) => write(rows, &wrapped(&line, beside), Point::new(MARGIN, top)),

@@ -4,6 +4,7 @@
 //! |---|---|
 //! | what there is to draw, without any lengths | [`story`] |
 //! | from a run to that | `recording`, with `servers` for the boxes, `wording` for the labels and `lanes` for the order |
+//! | a snapshot's cut, a lease's bar and discarded writes | `marks` |
 //! | which messages are left out | `selection` |
 //! | what a question may show of it | `question` |
 //! | where it all is | [`layout`], with `rows` for the heights, `cuts` for the walls and `labels` for the words on arrows |
@@ -23,6 +24,7 @@ mod figure;
 mod labels;
 mod lanes;
 pub mod layout;
+mod marks;
 mod question;
 mod recording;
 mod rows;

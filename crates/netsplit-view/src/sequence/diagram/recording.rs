@@ -112,7 +112,7 @@ impl<'a> Recorder<'a> {
         let events = std::mem::take(&mut self.events);
         let is_evident = !events.is_empty() && !self.draft.is_wait(step) && !servers::is_script(&*self.run);
         let is_met = self.draft.is_expectation(step) && line.sign() == '✓';
-        let text = if is_met { [&line.text, " ✓"].concat() } else { line.text.clone() };
+        let text = if is_met { ["✓ ", &line.text].concat() } else { line.text.clone() };
         self.sections.push(Section { text, is_evident, events, remarks });
         Ok(())
     }
@@ -154,6 +154,10 @@ impl<'a> Recorder<'a> {
         let is_seen = self.events.len() > drawn && !matches!(event.kind, EventKind::Timer { .. });
         if servers::is_script(&*self.run) && !is_seen && !line.verdict.ends_playing() {
             self.unseen.extend(wording::sentences(&*self.run));
+        }
+        // A relay that is passed on again has changed something, even if no box shows that.
+        if let Some(relay) = handled.filter(|index| self.messages[*index].is_relay && !sent.is_empty()) {
+            selection::explain(&mut self.messages, relay);
         }
         let is_in_wait = self.draft.is_wait(step) && event.time >= line.period[0];
         let mut all = Vec::from_iter(sent.iter().map(|sent| self.recorded(sent, handled, is_in_wait)));
@@ -204,13 +208,26 @@ impl<'a> Recorder<'a> {
 
     fn recorded(&self, sent: &Sent, cause: Option<usize>, is_in_wait: bool) -> Recorded {
         let (run, facts) = (&*self.run, self.run.facts());
+        let script = run.checks().script();
         let is_routine = facts.sequences().routine.contains(&sent.kind);
         let is_answer = facts.sequences().answers.contains(&sent.kind)
-            || run.checks().script().is_some_and(|it| it.is_answer(sent.id));
+            || script.as_ref().is_some_and(|it| it.is_answer(sent.id));
         let question = cause.filter(|_| is_answer).map(|cause| &self.messages[cause]);
         let request = self.request_of(sent.id.link.from);
-        let label = request.map_or_else(|| wording::label(run, sent), |it| answers::request(run, &it));
-        let fate = if sent.fate == event::Fate::Lost(Loss::Cut) { Fate::Cut } else { Fate::Withheld };
+        let mut label = request.map_or_else(|| wording::label(run, sent), |it| answers::request(run, &it));
+        // Like the clocks of plain messages, a vector is an answer.
+        let vector =
+            script.as_ref().filter(|_| !self.draft.is_question()).and_then(|it| it.vector_in(sent.id));
+        label.extend(vector.iter().flat_map(|vector| [" ", vector]));
+        let is_relay = cause.is_some_and(|cause| self.messages[cause].kind == sent.kind)
+            && script.as_ref().is_some_and(|it| it.is_relayed(sent.id));
+        let is_ordered =
+            request.is_none() && facts.sequences().script.is_some_and(|it| it.has_ordered_channels);
+        let fate = match sent.fate {
+            event::Fate::Lost(Loss::Cut) => Fate::Cut,
+            _ if is_ordered => Fate::InFlight,
+            _ => Fate::Withheld,
+        };
         Recorded {
             message: Message { id: sent.id, label, group: 0, fate },
             kind: sent.kind,
@@ -219,9 +236,13 @@ impl<'a> Recorder<'a> {
             cause,
             is_answer,
             is_routine,
+            is_relay,
             is_in_wait,
             is_named: false,
-            is_drawn: !is_in_wait && !is_routine && question.is_none_or(|it| !it.is_routine || it.is_named),
+            is_drawn: !is_in_wait
+                && !is_routine
+                && !is_relay
+                && question.is_none_or(|it| !it.is_routine || it.is_named),
         }
     }
 
@@ -355,7 +376,7 @@ impl<'a> Recorder<'a> {
         }
         let messages = selection::keep_drawn(&messages, &mut sections);
         let has_versions = servers::rank_versions(&mut sections);
-        let legend = wording::legend(&*run, &sections, has_versions);
+        let legend = wording::legend(&*run, &sections, &messages, has_versions);
         let lanes =
             lanes::arrange(&*run, &messages, &cuts, draft.show().lanes.as_deref().unwrap_or_default());
         Story { lanes, messages, sections, cuts, legend }

@@ -5,10 +5,12 @@
 
 use netsplit_sim::run::Status;
 use netsplit_sim::time::{SimDuration, SimTime};
+use netsplit_words::say;
 
 use super::area::{Area, Areas};
 use super::cuts::{self, Shape};
 use super::layout::{Arrow, Diagram, LINE_HEIGHT, PlacedBox, Span, SpanKind, Text};
+use super::marks::{self, Marked};
 use super::story::{Aspect, Cell, Change, Cut, Ending, Event, Fate, Remark, Story, TextStyle};
 use crate::geometry::Point;
 
@@ -34,6 +36,8 @@ struct Track {
     is_crowded: [bool; 2],
     /// How much room an arrow needs below it to pass its box.
     overhang: f64,
+    /// If the last thing on it is an arrival, how much of the lane is free above that.
+    above_arrival: Option<f64>,
     /// A single message that it has sent last, and that may still leave later.
     movable: Option<usize>,
     /// Where its open request has begun, or its server has stopped.
@@ -45,6 +49,7 @@ pub(super) struct Rows<'a> {
     diagram: Diagram,
     shapes: Vec<Shape>,
     tracks: Vec<Track>,
+    marked: Vec<Marked>,
     /// The arrows of this section whose place is decided.
     firm: Vec<usize>,
     /// All boxes and words.
@@ -69,6 +74,7 @@ impl<'a> Rows<'a> {
             diagram,
             shapes: story.cuts.iter().map(|cut| cuts::shape(&story.lanes, cut)).collect(),
             tracks: vec![Track::default(); story.lanes.len()],
+            marked: vec![Marked::default(); story.lanes.len()],
             firm: Vec::new(),
             taken: Areas::default(),
             left,
@@ -99,6 +105,11 @@ impl<'a> Rows<'a> {
         let band = [self.diagram.height, (bottom + GAP).ceil()];
         self.diagram.height = band[1];
         self.diagram.bands.push(band);
+    }
+
+    /// Ends a section that takes no room.
+    pub(super) fn skip_section(&mut self) {
+        self.diagram.bands.push([self.diagram.height; 2]);
     }
 
     pub(super) fn add_text(&mut self, text: Text) {
@@ -136,12 +147,16 @@ impl<'a> Rows<'a> {
                     |it: &Event| if let Change::Receives(index) = it.change { Some(index) } else { None };
                 self.receive(lane, group.iter().filter_map(message).collect());
             }
+            Change::Shows(Aspect::Discarded, cells) => {
+                self.add_box(lane, event, Aspect::Discarded, cells);
+                self.add_remark(lane, TextStyle::Alarm.of(say!("discarded")));
+            }
             Change::Shows(aspect, cells) => self.add_box(lane, event, *aspect, cells),
             Change::Becomes(status, words) => self.change_status(lane, *status, words),
-            Change::Mark(remark) => {
-                let centre = self.find_room(lane, 0.0, remark.style.width(&remark.text), LINE_HEIGHT - 1.0);
-                self.add_words(remark.clone(), centre);
-            }
+            Change::Mark(remark) => self.add_remark(lane, remark.clone()),
+            Change::Records => self.add_cut(lane),
+            Change::BarBegins(_) => self.marked[lane].bar = Some(self.tracks[lane].y - 1.0),
+            Change::BarEnds(_) => self.end_bar(lane, self.tracks[lane].y - 1.0),
             Change::Begins => {
                 let top = (self.tracks[lane].y + 2.0 * GAP).max(self.last_end + GAP);
                 self.tracks[lane].y = top;
@@ -159,7 +174,11 @@ impl<'a> Rows<'a> {
     /// Adds the spans that last to the end, and returns the diagram with the room that its boxes and words take.
     pub(super) fn finish(mut self) -> (Diagram, Areas) {
         self.diagram.height = self.diagram.height.max(2.0 * LINE_HEIGHT);
-        (0..self.tracks.len()).for_each(|lane| self.end_span(lane, self.diagram.height, None));
+        for lane in 0..self.tracks.len() {
+            self.end_span(lane, self.diagram.height, None);
+            self.end_bar(lane, self.diagram.height);
+        }
+        self.diagram.cut = marks::cut(&self.diagram, &self.marked);
         for (cut, shape) in self.story.cuts.iter().zip(&self.shapes) {
             let top = self.diagram.bands[cut.sections.start][0] + GAP;
             let bottom = self.diagram.bands[cut.sections.end - 1][1];
@@ -208,7 +227,7 @@ impl<'a> Rows<'a> {
         }
         let movable = is_movable.then_some(fan[0]);
         self.tracks[lane] =
-            Track { y, is_crowded: has_sent, movable, since: self.tracks[lane].since, overhang: 0.0 };
+            Track { y, is_crowded: has_sent, movable, since: self.tracks[lane].since, ..Track::default() };
         self.firm.extend(fan.iter().filter(|it| !is_movable && self.story.messages[**it].fate != Fate::Late));
     }
 
@@ -315,13 +334,20 @@ impl<'a> Rows<'a> {
             })
         };
         let is_crowded = [false, true].map(is_level);
-        self.tracks[lane] = Track { y, is_crowded, since: self.tracks[lane].since, ..Track::default() };
+        let above_arrival = Some(y - self.tracks[lane].y);
+        self.tracks[lane] =
+            Track { y, is_crowded, above_arrival, since: self.tracks[lane].since, ..Track::default() };
     }
 
     /// A late arrow that passes an event on another lane seems to end there. Arriving a little later may avoid that.
     fn clear_way(&self, message: usize, least: f64) -> f64 {
         const TRIES: u8 = 12;
+        /// Where a longer arrow passes a lane hardly depends on its end.
+        const LONGEST: f64 = 800.0;
         let Arrow { from, to, .. } = self.diagram.arrows[message];
+        if least - from.y > LONGEST {
+            return least;
+        }
         let is_between = |at: &Point| (at.x - from.x) * (at.x - to.x) < 0.0 && at.y > from.y;
         let ends =
             Vec::from_iter(self.diagram.arrows.iter().flat_map(|it| [it.from, it.to]).filter(is_between));
@@ -369,9 +395,11 @@ impl<'a> Rows<'a> {
         }
         let height = corner.y + CELL_HEIGHT;
         let origin = self.find_room(lane, 0.0, width, height) - Point::new(width, height) * 0.5;
+        let is_stack = corners.iter().all(|corner| corner.x == 0.0);
         let placed = |(cell, corner): (&Cell, Point)| {
-            let centre = origin + corner + Point::new(cell.width(), CELL_HEIGHT) * 0.5;
-            (cell.clone(), Area::upright(centre, cell.width(), CELL_HEIGHT))
+            let width = if is_stack { width } else { cell.width() };
+            let centre = origin + corner + Point::new(width, CELL_HEIGHT) * 0.5;
+            (cell.clone(), Area::upright(centre, width, CELL_HEIGHT))
         };
         let cells = cells.iter().zip(corners).map(placed).collect();
         self.diagram.boxes.push(PlacedBox { node: event.node, step: event.at.step, aspect, cells });
@@ -397,6 +425,26 @@ impl<'a> Rows<'a> {
             Status::Paused => Some((centre.y, SpanKind::Paused)),
             Status::Crashed => Some((centre.y, SpanKind::Crashed)),
         };
+    }
+
+    fn add_remark(&mut self, lane: usize, remark: Remark) {
+        let centre = self.find_room(lane, 0.0, remark.style.width(&remark.text), LINE_HEIGHT - 1.0);
+        self.add_words(remark, centre);
+    }
+
+    /// The cut passes above the message that has caused it. Below, that message would seem to come from its future.
+    fn add_cut(&mut self, lane: usize) {
+        let track = &mut self.tracks[lane];
+        if track.above_arrival.is_none() {
+            track.y += 3.0 * GAP;
+        }
+        let lift = track.above_arrival.map_or(GAP, |room| (room - GAP).min(5.0 * GAP));
+        self.marked[lane].cut = Some(track.y - lift);
+    }
+
+    fn end_bar(&mut self, lane: usize, bottom: f64) {
+        let x = self.x(lane);
+        self.diagram.spans.extend(self.marked[lane].end_bar(x, bottom));
     }
 
     fn add_words(&mut self, words: Remark, centre: Point) {

@@ -1,7 +1,8 @@
 //! Decides which messages are drawn, and which of them share a label.
 //!
-//! Left out are heartbeats and their answers, the candidacies that the player has supplied, and what a `wait` or the
-//! way to typed logs sends. Such a message is still drawn if a line names it, or if it has led to a change that is shown.
+//! Left out are heartbeats and their answers, relays, the candidacies that the player has supplied, and what a `wait` or
+//! the way to typed logs sends. Such a message is still drawn if a line names it, or if it has led to a change that is
+//! shown.
 
 use netsplit_sim::id::Step;
 
@@ -17,6 +18,8 @@ pub(super) struct Recorded {
     pub(super) cause: Option<usize>,
     pub(super) is_answer: bool,
     pub(super) is_routine: bool,
+    /// Whether it only passes on the message that has caused it.
+    pub(super) is_relay: bool,
     pub(super) is_in_wait: bool,
     /// Whether a line delivers it, or fires the timer that sends it.
     pub(super) is_named: bool,

@@ -1,15 +1,15 @@
 //! The boxes on the servers' lanes. Each comes from comparing a server with what its lane has shown so far.
 
 use netsplit_sim::clock::LocalTime;
-use netsplit_sim::describe::state_facts::{EntryKind, ServerFacts};
-use netsplit_sim::describe::{LogCell, NodeView, Window, shown_key, shown_value};
+use netsplit_sim::describe::state_facts::{EntryKind, LaneMarks, ServerFacts};
+use netsplit_sim::describe::{LogCell, NodeView, Window, shown_key};
 use netsplit_sim::history::Operation;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
-use super::clocks;
 use super::story::{Aspect, Cell, Change, Section};
+use super::{clocks, marks};
 use crate::sequence::answers;
 use crate::stage::held_values::ValueColours;
 use crate::stage::logs;
@@ -44,6 +44,7 @@ pub(super) struct Shown {
     settled: u64,
     values: Vec<Held>,
     details: Vec<String>,
+    marks: LaneMarks,
     /// Whether it has restarted since its values were last shown. Then one that is gone was lost, and not deleted.
     has_restarted: bool,
 }
@@ -73,7 +74,7 @@ impl Shown {
         self.has_restarted = true;
     }
 
-    /// The boxes for what has changed at a server that is not down.
+    /// The boxes and the marks for what has changed at a server that is not down.
     pub(super) fn update(
         &mut self,
         run: &dyn Run,
@@ -97,7 +98,9 @@ impl Shown {
             vec![self.role(run, &view, &facts), self.log(run, &view, &facts, detail)]
         };
         boxes.push(self.details(facts.details));
-        boxes.into_iter().flatten().collect()
+        let [before, after] = marks::changes(&self.marks, &facts.marks);
+        self.marks = facts.marks;
+        before.into_iter().chain(boxes.into_iter().flatten()).chain(after).collect()
     }
 
     fn details(&mut self, now: Vec<String>) -> Option<Change> {
@@ -212,14 +215,14 @@ fn operation_at(facts: &ServerFacts, index: u64) -> Option<&Operation> {
 }
 
 fn entry_cell(run: &dyn Run, entry: &LogCell, facts: &ServerFacts) -> Cell {
+    let is_typed = logs::is_typed(run, entry, facts);
     let label = match operation_at(facts, entry.index) {
-        Some(write) if !write.is_read() && answers::has_one_key(run) => shown_value(write.value),
+        _ if is_typed => entry.epoch.to_string(),
         Some(other) => answers::label(run, other),
         None if facts.entries.contains(&(entry.index, EntryKind::NoOp)) => say!("no-op").to_owned(),
         None => entry.label.clone(),
     };
-    // In typed logs, the value of an entry is its epoch.
-    let subscript = Some(entry.epoch).filter(|epoch| *epoch > 0 && epoch.to_string() != label);
+    let subscript = Some(entry.epoch).filter(|epoch| *epoch > 0 && !is_typed);
     Cell { label, subscript, colour: logs::colour(entry.epoch), is_open: !entry.settled }
 }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use netsplit_scenarios::sequence::Draft;
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::{Link, MessageId, NodeId, WallId};
 use netsplit_sim::run::Status;
@@ -19,7 +20,7 @@ pub struct Story {
     pub sections: Vec<Section>,
     /// The partitions.
     pub cuts: Vec<Cut>,
-    /// How to read the boxes, if that is not evident.
+    /// How to read the boxes and the marks, if that is not evident.
     pub legend: Option<String>,
 }
 
@@ -54,6 +55,8 @@ pub enum Fate {
     Late,
     /// A line has withheld it, and another could still deliver it.
     Withheld,
+    /// The same on a channel that loses nothing, where later messages wait behind it.
+    InFlight,
     /// Its receiver was down.
     Missed,
     /// It was sent into a partition.
@@ -61,7 +64,7 @@ pub enum Fate {
 }
 
 impl Fate {
-    /// Whether it never reaches its receiver.
+    /// Whether it does not reach its receiver, so that its arrow ends early.
     pub const fn is_lost(self) -> bool {
         !matches!(self, Self::Arrives | Self::Late)
     }
@@ -70,7 +73,7 @@ impl Fate {
 /// What one line has caused.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Section {
-    /// The line as its author wrote it, with a tick if it is an expectation that is met.
+    /// The line as its author wrote it, after a tick if it is an expectation that is met.
     pub text: String,
     /// Whether its events say as much as the line.
     pub is_evident: bool,
@@ -108,6 +111,12 @@ pub enum Change {
     Ends(Ending),
     /// A few words on the lane.
     Mark(Remark),
+    /// The server records its state, so the cut of a snapshot passes its lane.
+    Records,
+    /// Something with this name begins to last, such as a lease.
+    BarBegins(String),
+    /// What has this name ends.
+    BarEnds(String),
 }
 
 /// The part of a server's state that a box shows.
@@ -125,6 +134,8 @@ pub enum Aspect {
     Values,
     /// Further parts that are new, such as a hint.
     Details,
+    /// The writes that it has just discarded.
+    Discarded,
 }
 
 /// One frame of a box.
@@ -169,6 +180,8 @@ pub enum TextStyle {
     Strong,
     /// A line of the sequence, or a note by the diagram.
     Note,
+    /// A note on how the diagram was made, which a file has only in its text alternative.
+    Aside,
     /// The author's caption.
     Caption,
     /// The logical time of an event.
@@ -183,7 +196,7 @@ impl TextStyle {
         match self {
             Self::Label => "diagram-label",
             Self::Strong => "diagram-strong",
-            Self::Note => "diagram-note",
+            Self::Note | Self::Aside => "diagram-note",
             Self::Caption => "diagram-caption",
             Self::Clock => "diagram-clock",
             Self::Alarm => "diagram-alarm",
@@ -212,6 +225,18 @@ impl Story {
         self.lanes.iter().position(|lane| lane.node == node).unwrap_or_default()
     }
 
+    /// What a file draws of the story of this draft. An expectation that is met only tests the figure.
+    pub fn for_file(&self, draft: &Draft) -> Self {
+        let mut story = self.clone();
+        for ((step, line), section) in (1..).zip(draft.steps()).zip(&mut story.sections) {
+            section.remarks.retain(|remark| remark.style != TextStyle::Aside);
+            if draft.is_expectation(step) && line.sign() == '✓' {
+                section.text.clear();
+            }
+        }
+        story
+    }
+
     /// The text alternative: each line, followed by all that is drawn for it.
     pub fn description(&self) -> String {
         let mut lines = Vec::new();
@@ -225,6 +250,7 @@ impl Story {
 
     fn sentence(&self, event: &Event) -> Option<String> {
         let name = |node| self.lanes[self.lane_of(node)].name.as_str();
+        let labels = |cells: &[Cell]| Vec::from_iter(cells.iter().map(|cell| &*cell.label)).join(", ");
         let what = match &event.change {
             Change::Sends(fan) => {
                 let receiver = |index: &usize| {
@@ -232,6 +258,7 @@ impl Story {
                     match fate {
                         Fate::Arrives => name(id.link.to).to_owned(),
                         Fate::Late => say!("{name} (late)", name = name(id.link.to)),
+                        Fate::InFlight => say!("{name} (in flight)", name = name(id.link.to)),
                         _ => say!("{name} (lost)", name = name(id.link.to)),
                     }
                 };
@@ -245,7 +272,11 @@ impl Story {
                 let late = Some(&self.messages[*index]).filter(|message| message.fate == Fate::Late)?;
                 say!("receives “{label}” from {name}", label = late.label, name = name(late.id.link.from))
             }
-            Change::Shows(_, cells) => Vec::from_iter(cells.iter().map(|cell| &*cell.label)).join(", "),
+            Change::Shows(Aspect::Discarded, cells) => say!("discards {values}", values = labels(cells)),
+            Change::Shows(_, cells) => labels(cells),
+            Change::Records => say!("the cut passes here").to_owned(),
+            Change::BarBegins(name) => say!("the {name} begins", name),
+            Change::BarEnds(name) => say!("the {name} ends", name),
             Change::Becomes(_, words) => (*words).to_owned(),
             Change::Mark(remark) => remark.text.clone(),
             Change::Begins | Change::Ends(_) => return None,

@@ -7,7 +7,7 @@ use netsplit_sim::history::{OpRow, Outcome};
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
-use super::story::{Aspect, Change, Remark, Section, TextStyle};
+use super::story::{Aspect, Change, Fate, Message, Remark, Section, TextStyle};
 use super::{clocks, servers};
 use crate::sequence::answers;
 
@@ -54,22 +54,48 @@ pub(super) fn remarks(draft: &Draft, step: usize, line: &LineResult) -> Vec<Rema
 
 /// What a `wait` has folded.
 pub(super) fn folded(count: usize) -> Remark {
-    TextStyle::Note.of(say!(
+    TextStyle::Aside.of(say!(
         "{count, plural, one {# further message is} other {# further messages are}} left out.",
         count
     ))
 }
 
-/// What the subscripts mean, if there are any.
-pub(super) fn legend(run: &dyn Run, sections: &[Section], has_versions: bool) -> Option<String> {
+/// What the subscripts and the marks mean, if there are any.
+pub(super) fn legend(
+    run: &dyn Run,
+    sections: &[Section],
+    messages: &[Message],
+    has_versions: bool,
+) -> Option<String> {
+    let changes = || sections.iter().flat_map(|section| &section.events).map(|event| &event.change);
+    let cells = || {
+        changes()
+            .flat_map(|change| if let Change::Shows(Aspect::Log, cells) = change { &cells[..] } else { &[] })
+    };
+    let mut all = Vec::new();
     if has_versions {
-        return Some(say!("Subscripts order the versions. A replica keeps the highest.").to_owned());
+        all.push(say!("Subscripts order the versions. A replica keeps the highest.").to_owned());
     }
-    let mut events = sections.iter().flat_map(|section| &section.events);
-    let has_logs = events.any(|event| matches!(event.change, Change::Shows(Aspect::Log, _)));
-    servers::epoch_name(run).filter(|_| has_logs).map(|epoch| {
-        say!("Entries have their {epoch} as a subscript, and are dashed until the server knows that they are committed.", epoch)
-    })
+    if let Some(epoch) = servers::epoch_name(run).filter(|_| cells().next().is_some()) {
+        if run.extension().sequence.as_ref().is_some_and(|it| it.logs_reached.is_some()) {
+            all.push(say!("A number alone is the {epoch} of an entry.", epoch));
+        }
+        if cells().any(|cell| cell.subscript.is_some()) {
+            all.push(say!("A subscript is the {epoch} of an entry.", epoch));
+        }
+        all.push(say!("An entry is dashed until its server knows that it is committed.").to_owned());
+    }
+    if changes().any(|change| *change == Change::Records) {
+        all.push(say!("The coloured line is the cut: there each server has recorded its state.").to_owned());
+    }
+    all.extend(changes().find_map(|change| match change {
+        Change::BarBegins(name) => Some(say!("Each coloured bar is one {name}.", name)),
+        _ => None,
+    }));
+    if messages.iter().any(|message| message.fate == Fate::InFlight) {
+        all.push(say!("An arrow with an open head is still in flight.").to_owned());
+    }
+    (!all.is_empty()).then(|| all.join(" "))
 }
 
 /// What a script has said in the step at the cursor.

@@ -6,6 +6,7 @@ mod servers;
 
 use netsplit_sim::describe::state_facts::{EntryKind, ServerFacts};
 use netsplit_sim::describe::{LogCell, LogKind, LogPanel, NodeView, Panel, Window};
+use netsplit_sim::history::Value;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::run::{Run, Status};
 
@@ -79,12 +80,14 @@ pub struct Entry {
     pub kind: Option<EntryKind>,
     /// Whether it will be lost, because another entry is final in its place. Its server need not know that.
     pub is_doomed: bool,
+    /// Whether it is [typed](is_typed), so that its label is its epoch.
+    pub is_typed: bool,
 }
 
 impl Entry {
     pub(crate) fn new(cell: &LogCell, facts: &ServerFacts) -> Self {
         let kind = facts.entries.iter().find(|(index, _)| *index == cell.index).map(|(_, kind)| kind.clone());
-        Self { cell: node_picture::cell(cell), epoch: cell.epoch, kind, is_doomed: false }
+        Self { cell: node_picture::cell(cell), epoch: cell.epoch, kind, is_doomed: false, is_typed: false }
     }
 
     /// A snapshot has kept only the epoch of its last entry.
@@ -198,9 +201,26 @@ fn entries_in(run: &dyn Run, id: NodeId, window: Window) -> Vec<Entry> {
     let entry = |cell: &LogCell| {
         let mut entry = Entry::new(cell, &facts);
         entry.cell.settled |= is_committed_in_sequence(run, cell, &facts);
+        if is_typed(run, cell, &facts) {
+            entry.is_typed = true;
+            entry.cell.label = cell.epoch.to_string();
+            entry.cell.epoch = String::new();
+        }
         entry
     };
     log_in(&view).into_iter().flat_map(|log| &log.entries).map(entry).collect()
+}
+
+/// Whether an entry is one of a sequence's typed logs. Their author has given only its epoch, which stands in for its value.
+pub(crate) fn is_typed(run: &dyn Run, cell: &LogCell, facts: &ServerFacts) -> bool {
+    let Some(reached) = run.extension().sequence.as_ref().and_then(|it| it.logs_reached) else {
+        return false;
+    };
+    let mut typed = run.history().iter().take_while(|row| row.invoked.time <= reached);
+    let own = facts.operations.iter().find(|(index, _)| *index == cell.index).map(|(_, operation)| operation);
+    own.is_some_and(|own| {
+        own.value == Value::Number(cell.epoch as i64) && typed.any(|row| row.operation == *own)
+    })
 }
 
 /// A sequence calls an entry committed once any server has counted it so, and its tables show the same.

@@ -179,7 +179,7 @@ impl Targets<'_> {
     fn arrow(&self, arrow: &Arrow) -> Option<Html> {
         let step = arrow.section + 1;
         let (class, onclick) = match arrow.fate {
-            Fate::Withheld if self.takes_lines() => {
+            Fate::Withheld | Fate::InFlight if self.takes_lines() => {
                 let menu = self.at_pointer(self.opens_menu(Selection::Message(arrow.id)));
                 let line = self.goes_to(step.max(self.step));
                 let onclick =
