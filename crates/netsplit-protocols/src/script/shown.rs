@@ -87,7 +87,11 @@ impl Describe for Scripted {
         let known =
             || names.iter().filter(|name| *name != ROLE).filter_map(|name| Some((name, state.get(name)?)));
         let short = || {
-            let texts = known().map(|(name, value)| (name, value.to_string()));
+            // Formatting a long list only to discard it would take most of the time of a diagram.
+            let may_fit = |value: &Data| !value.value().as_array_ref().is_ok_and(|items| items.len() > FIELD);
+            let texts = known()
+                .filter(move |(_, value)| may_fit(value))
+                .map(|(name, value)| (name, value.to_string()));
             texts.filter(|(_, text)| text.chars().count() <= FIELD)
         };
         let mistake = up.filter(|machine| machine.stopped.is_some()).map(|machine| Field {
