@@ -119,6 +119,9 @@ fn the_opening_line_follows_its_line() {
     assert!(author.lines().contains("at line 4"), "{}", author.lines());
     author.0.update(Msg::Undo);
     assert_eq!(author.lines(), before);
+    let question = "raft 3; S1 crashes; show question about line 2";
+    author.types(question, 1);
+    assert!(author.types(&question.replacen("; ", "; ; ", 1), 2).ends_with("about line 3"));
 }
 
 #[test]

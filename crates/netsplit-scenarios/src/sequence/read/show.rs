@@ -76,26 +76,23 @@ impl Show {
         })
     }
 
-    /// An edited text in which `at line 5` still names the line that it named in the earlier text.
-    pub fn following(earlier: &str, edited: String) -> String {
-        let Self { picture: Some((_, own)), opening_line: Some(target), .. } =
-            Self::of_text(&edited, &Names::default())
-        else {
-            return edited;
-        };
-        let [old, mut new] = [earlier, &edited].map(|text| Vec::from_iter(text.split('\n')));
+    /// An edited text in which `at line 5` and `about line 5` still name the line that they named in the earlier text.
+    pub fn following(earlier: &str, edited: &str) -> String {
+        let [old, new] = [earlier, edited].map(|text| Vec::from_iter(text.split('\n')));
         let above = old.iter().zip(&new).take_while(|(one, other)| one == other).count();
         let rest = old[above..].iter().rev().zip(new[above..].iter().rev());
         let below = rest.take_while(|(one, other)| one == other).count();
-        let has_moved = (old.len() - below + 1..=old.len()).contains(&target)
-            && Self::of_text(earlier, &Names::default()).opening_line == Some(target);
-        let (line, number) = (new[own - 1], target.to_string());
-        let place = line.split('#').next().and_then(|words| words.rfind(&number));
-        let Some(place) = place.filter(|_| has_moved) else { return edited };
-        let moved = (target + new.len() - old.len()).to_string();
-        let line = [&line[..place], &moved, &line[place + number.len()..]].concat();
-        new[own - 1] = &line;
-        new.join("\n")
+        let renumbered = |line: &str| {
+            let show = Self::of_text(line, &Names::default());
+            let target = show.opening_line.or(show.about_line)?;
+            let has_moved = (old.len() - below + 1..=old.len()).contains(&target) && old.contains(&line);
+            let number = target.to_string();
+            let place = line.split('#').next()?.rfind(&number).filter(|_| has_moved)?;
+            let moved = (target + new.len() - old.len()).to_string();
+            Some([&line[..place], &moved, &line[place + number.len()..]].concat())
+        };
+        Vec::from_iter(new.iter().map(|line| renumbered(line).unwrap_or_else(|| (*line).to_owned())))
+            .join("\n")
     }
 
     /// What they say after one more `show` line.

@@ -126,7 +126,7 @@ impl OpenSequence {
     }
 
     fn remember(&mut self, new: Version) {
-        let new = Version { text: Show::following(self.text(), new.text), ..new };
+        let new = Version { text: Show::following(self.text(), &new.text), ..new };
         if self.earlier.len() == MOST_VERSIONS {
             // The text that was opened stays.
             self.earlier.remove(1);
