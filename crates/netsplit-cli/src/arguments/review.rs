@@ -84,7 +84,7 @@ fn demand(text: &str) -> Result<(String, Demand), String> {
 
 pub(super) const HELP: &str = "\
 Crashes, cuts off and slows one instance of each part, each whole part, and each region. Each fault is run with the
-seeds 0 to 19 and the map's own, and its row shows the worst run. The map's own faults and later changes are left out,
+seeds 0 to 19 and the map's own, and its row shows the worst results. The map's own faults and later changes are left out,
 and its rates are constant. The table has the worst fault first.
 
 A single point of failure is a part of which one crashed server keeps a route failing. The rate of the bottleneck is

@@ -59,6 +59,18 @@ fn assert_hits_the_worst_servers(review: &Value, map: &Value) {
     }
 }
 
+/// The worst shard is not the busiest in the first map, and not the one that loses data in the second.
+#[test]
+fn a_row_has_the_failures_of_its_worst_shard() {
+    for seed in [40, 29] {
+        let map = random_map(seed);
+        assert_hits_the_worst_servers(
+            &answer("review", &map.to_string(), &["--seed", &seed.to_string()]),
+            &map,
+        );
+    }
+}
+
 #[test]
 fn capacities_rows_and_remedies_agree_with_other_runs() {
     let mut remedies = 0;

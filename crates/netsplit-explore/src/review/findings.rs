@@ -28,6 +28,20 @@ pub(super) struct Findings {
 }
 
 impl Findings {
+    /// For each fault, its worst run with whatever is worse in the others. The worst fault comes first.
+    pub(super) fn rows(&self) -> Vec<Impact> {
+        let mut rows = Vec::from_iter(worst_of_each(self.runs.iter()).into_iter().cloned());
+        for row in &mut rows {
+            for run in &self.runs {
+                if run.case.is_like(&row.case) {
+                    row.add_worse(run);
+                }
+            }
+        }
+        rows.sort_by_key(|row| Reverse(row.severity()));
+        rows
+    }
+
     /// For each single point of failure, the worst run that shows it.
     pub(super) fn single_points(&self) -> Vec<&Impact> {
         worst_of_each(self.runs.iter().filter(|run| run.is_single_point()))

@@ -96,16 +96,42 @@ impl Impact {
 
     /// Damage that outlasts the fault comes first, then what one server does to a route; then the share that failed.
     pub(super) fn severity(&self) -> impl Ord + use<> {
-        let persists = self.routes.iter().any(|route| route.persists);
-        let percent = (100.0 * self.during.pooled.failed_share().unwrap_or_default()).ceil() as u8;
         (
             self.problem.is_some(),
             self.is_lasting(),
             self.is_single_point(),
-            persists,
-            percent,
+            self.persists(),
+            self.failed_percent(),
             self.routes.len(),
         )
+    }
+
+    fn persists(&self) -> bool {
+        self.routes.iter().any(|route| route.persists)
+    }
+
+    fn failed_percent(&self) -> u8 {
+        (100.0 * self.during.pooled.failed_share().unwrap_or_default()).ceil() as u8
+    }
+
+    /// Takes over what is worse in another run of its row. The run that loses data need not fail most requests.
+    pub(super) fn add_worse(&mut self, other: &Self) {
+        if (other.persists(), other.failed_percent()) > (self.persists(), self.failed_percent()) {
+            self.routes.clone_from(&other.routes);
+        }
+        if other.failed_percent() > self.failed_percent() {
+            self.during.clone_from(&other.during);
+            self.writes.clone_from(&other.writes);
+            self.reads.clone_from(&other.reads);
+        }
+        self.recovery = Recovery::worst([self.recovery, other.recovery].into_iter());
+        for name in &other.violated {
+            if !self.violated.contains(name) {
+                self.violated.push(name.clone());
+            }
+        }
+        self.jobs.dead = self.jobs.dead.max(other.jobs.dead);
+        self.jobs.waiting = self.jobs.waiting.max(other.jobs.waiting);
     }
 
     /// Orders the runs of one row. Unlike [`severity`](Self::severity), it tells small differences apart.

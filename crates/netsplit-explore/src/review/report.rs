@@ -13,7 +13,7 @@ use super::{Capacity, Impact, Remedy, Review, RouteImpact};
 /// The result of a review.
 #[derive(Clone, Debug)]
 pub struct Report {
-    /// The worst run of each fault, the worst fault first.
+    /// The worst that the runs of each fault have shown, the worst fault first.
     pub impacts: Vec<Impact>,
     /// The parts of which one crashed server keeps a route failing.
     pub single_points: Vec<String>,
@@ -89,7 +89,7 @@ impl Review {
             details: self.details(runs, &singles, &findings.remedies),
             assumptions: assumed.collect(),
             method: if runs.is_empty() { String::new() } else { self.method(findings.seeds) },
-            impacts: worst_of_each(runs.iter()).into_iter().cloned().collect(),
+            impacts: findings.rows(),
             is_healthy: findings.problems.is_empty(),
             single_points,
             is_conclusive,
@@ -180,7 +180,7 @@ impl Review {
         let reads: f64 =
             load.iter().map(|users| users.rate.per_second() * f64::from(users.reads_ppm) / 1e6).sum();
         say!(
-            "Each fault was run with {seeds, plural, one {# seed} other {# seeds}}, for {seconds} s, at {rate} requests a second, of which {reads} % are reads. A row shows its worst run. A crash hits each instance, or the leader of each shard; other faults hit the busiest. Slow means that messages take {slow}. Rare damage may not show in these runs; a search looks for it.",
+            "Each fault was run with {seeds, plural, one {# seed} other {# seeds}}, for {seconds} s, at {rate} requests a second, of which {reads} % are reads. Each cell shows the worst of those runs. A crash hits each instance, or the leader of each shard; other faults hit the busiest. Slow means that messages take {slow}. Rare damage may not show in these runs; a search looks for it.",
             seeds,
             seconds = case::seconds(&self.map),
             rate = grouped(self.rate().ceil() as u64),

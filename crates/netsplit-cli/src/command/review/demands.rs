@@ -34,8 +34,7 @@ pub(super) fn judge(
 
 fn by_itself(demand: &Demand, review: &Review, report: &Report, runner: &impl Runner) -> Result<Checked> {
     let see = |is_meant: fn(&Impact) -> bool| {
-        // A row of the table is easier to find than another run.
-        let run = report.impacts.iter().chain(report.runs()).find(|run| is_meant(run))?;
+        let run = report.runs().iter().find(|run| is_meant(run))?;
         Some(format!("see “{}” with the seed {}", run.case.title(), run.case.seed))
     };
     let none_is = |is_bad: fn(&Impact) -> bool, is_possible: bool, lack: &str| match see(is_bad) {
