@@ -9,6 +9,13 @@ fn draft(lines: &str) -> Draft {
 }
 
 #[test]
+fn no_result_gives_a_typed_entry_a_value() {
+    let played = play("raft; A: 1 1 2; B: 1 1; C: 1; A is elected; A writes 5");
+    let said = played.lines[2].sentences.join(" ");
+    assert!(said.contains("The entries up to 4 are committed.") && !said.contains("x=1"), "{said}");
+}
+
+#[test]
 fn a_table_is_the_same_however_it_was_pasted() {
     for rows in [
         "A: 1 1 2; B:; C: 1",

@@ -94,6 +94,13 @@ impl Player<'_> {
             };
             return writes.into_iter().map(sentence).collect();
         }
+        // Typed entries have no values that their author would know.
+        let typed = self.plan.typed_logs().and_then(|typed| typed.logs.iter().map(Vec::len).max());
+        if let Some((first, last)) = writes.first().zip(writes.last())
+            && typed.is_some_and(|length| first.index <= length as u64)
+        {
+            return vec![(first.step, say!("The entries up to {index} are committed.", index = last.index))];
+        }
         let sentence = say!(
             "{values} {count, plural, one {is} other {are}} committed.",
             count = writes.len(),
