@@ -161,16 +161,21 @@ impl Shown {
         let mut now = Held::all(run, server, facts);
         now.retain(|held| !held.values.is_empty());
         let before = std::mem::replace(&mut self.values, now);
-        let is_gone = |old: &&Held| self.values.iter().all(|held| held.key != old.key);
+        let is_gone = |old: &&Held| by_key(&self.values, old.key, |it| it.key).is_none();
         let fate =
             if self.has_restarted || !run.facts().has_deletes() { say!("nothing") } else { say!("deleted") };
         let gone = before.iter().filter(is_gone).map(|old| keyed_cell(run, old.key, fate.to_owned()));
-        let new =
-            self.values.iter().filter(|held| !before.contains(held)).map(|held| held.cell(run, colours));
+        let is_new = |held: &&Held| by_key(&before, held.key, |it| it.key) != Some(held);
+        let new = self.values.iter().filter(is_new).map(|held| held.cell(run, colours));
         let cells = Vec::from_iter(gone.chain(new));
         self.has_restarted = false;
         (!cells.is_empty()).then_some(Change::Shows(Aspect::Values, cells))
     }
+}
+
+/// Finds an item in a list that is sorted by key. A scan would make a diagram with many keys cubic.
+fn by_key<T>(items: &[T], key: u32, key_of: fn(&T) -> u32) -> Option<&T> {
+    items.get(items.binary_search_by_key(&key, key_of).ok()?)
 }
 
 pub(super) fn is_script(run: &dyn Run) -> bool {
@@ -235,8 +240,8 @@ pub(super) fn own_value(run: &dyn Run, server: NodeId, key: u32, colours: &Value
 
 impl Held {
     fn all(run: &dyn Run, server: NodeId, facts: &ServerFacts) -> Vec<Self> {
-        let version = |key| facts.versions.iter().find(|(own, _)| *own == key).map(|(_, version)| *version);
-        let timestamp = |key| facts.timestamps.iter().find(|(own, _)| *own == key).map(|(_, time)| *time);
+        let version = |key| by_key(&facts.versions, key, |it| it.0).map(|(_, version)| *version);
+        let timestamp = |key| by_key(&facts.timestamps, key, |it| it.0).map(|(_, time)| *time);
         let replicas = run.replicas().into_iter();
         replicas
             .filter_map(|(key, mut held)| {
