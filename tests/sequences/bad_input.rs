@@ -22,7 +22,7 @@ fn a_value_out_of_range_is_a_mistake_on_its_line() {
         ("two-phase-commit 2; S2 asks S2", 2, "asks another server"),
         ("quorums 3; set preset=cassandra-5; set r=2", 3, "`set read_level=QUORUM`"),
         ("quorums 3; set w=2; set preset=cassandra-5", 2, "`set write_level=QUORUM`"),
-        ("raft 3; S1 writes C#, reaching S9", 2, "“S9”"),
+        ("raft 3; S1 writes C#, reaching S9", 2, "there is no server “S9”"),
         ("raft 3; S1 writes k#1=5, reaching nobody", 2, "“k#1”"),
         ("raft A B; A, D crash", 2, "there is no server “D”; the first line names A, B"),
         ("raft 3; expect S4 leads", 2, "there is no server “S4”"),
@@ -30,7 +30,7 @@ fn a_value_out_of_range_is_a_mistake_on_its_line() {
     ] {
         let mistake = sequence::play(&text.replace("; ", "\n")).expect_err(text);
         assert!(mistake.line == line && mistake.problem.contains(problem), "{text}\n{mistake}");
-        assert!(!mistake.problem.contains("script"), "{mistake}");
+        assert!(!mistake.problem.contains("script") && !mistake.problem.contains("`S1 writes"), "{mistake}");
     }
 }
 

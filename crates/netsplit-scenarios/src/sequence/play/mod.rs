@@ -117,6 +117,7 @@ pub(super) fn possible() -> &'static str {
 
 fn play_lines(plan: &Plan) -> Result<Played, OpenError> {
     let mut player = Player::new(plan, start(plan)?, Past::new(plan));
+    player.past.tracks_overwrites = player.needs_overwrites();
     let mut start = player.start_script().err();
     let opens = player.run.now() + SimDuration(PAUSE.0 * 3 / 4);
     // If even the start overruns, none of its messages may arrive.

@@ -7,13 +7,19 @@ use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Status;
 
 use super::Player;
+use crate::sequence::forms::{Announces, Kind};
 use crate::sequence::line::Written;
 
 impl Player<'_> {
-    /// What the running replicas hold, if a line will ask what is lost and no log tells.
+    /// Whether a line will ask what is lost, and no log tells.
+    pub(super) fn needs_overwrites(&self) -> bool {
+        let asks = self.plan.lines.iter().any(|line| line.kind() == Some(Kind::Expectation(Announces::Loss)));
+        asks && self.logged_writes(NodeId::server(0)).is_none()
+    }
+
+    /// What the running replicas hold, if overwrites are tracked.
     pub(super) fn held_values(&self) -> Replicas {
-        let is_needed = self.past.asks_about_loss && self.logged_writes(NodeId::server(0)).is_none();
-        if is_needed { self.run.replicas() } else { Replicas::new() }
+        if self.past.tracks_overwrites { self.run.replicas() } else { Replicas::new() }
     }
 
     /// Remembers the values that were replaced after a step by a later write, before that was acknowledged. A write

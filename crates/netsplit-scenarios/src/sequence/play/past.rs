@@ -12,7 +12,7 @@ use netsplit_sim::time::SimTime;
 use netsplit_words::say;
 
 use super::Player;
-use crate::sequence::forms::{Announces, Kind};
+use crate::sequence::forms::Kind;
 use crate::sequence::line::{Nodes, Plan};
 
 /// What the player remembers of earlier lines.
@@ -37,9 +37,9 @@ pub(super) struct Past {
     pub(super) committed_entries: Vec<CommittedEntry>,
     /// How much of each server's log is in `committed`.
     pub(super) settled: BTreeMap<NodeId, u64>,
-    /// Whether any line expects something of a loss.
-    pub(super) asks_about_loss: bool,
-    /// If so, each write that a replica has replaced, with the write or the delete that has overwritten it.
+    /// Whether `overwrites` is kept, which costs a look at all replicas in each line.
+    pub(super) tracks_overwrites: bool,
+    /// Each write that a replica has replaced, with the write or the delete that has overwritten it.
     pub(super) overwrites: Vec<[Operation; 2]>,
     /// For each proposer, the latest of its own ballots that it has used.
     pub(super) stood_in: BTreeMap<NodeId, u64>,
@@ -61,10 +61,6 @@ impl Past {
         let deliveries = plan.lines.iter().filter_map(|line| line.of_kind(Kind::Delivery));
         Self {
             delivered_late: deliveries.map(|line| (line.link(), line.choice)).collect(),
-            asks_about_loss: plan
-                .lines
-                .iter()
-                .any(|line| line.kind() == Some(Kind::Expectation(Announces::Loss))),
             homes: vec![None; plan.names.clients.len()],
             ..Self::default()
         }

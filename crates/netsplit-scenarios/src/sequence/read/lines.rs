@@ -151,10 +151,14 @@ impl Reader {
                 Needs::Timers => !facts.timers.is_empty(),
                 Needs::Deletes => self.facts.has_deletes(),
                 Needs::Orders => !self.about.orders.is_empty(),
-                Needs::Clocks(clocks) => facts.clocks == clocks,
+                Needs::Clocks(clocks) => facts.clocks == clocks && !self.has_own_clock_line(),
                 Needs::PlainLogs => self.unmet_assumption.is_none(),
                 Needs::Nothing => true,
             }
+    }
+
+    fn has_own_clock_line(&self) -> bool {
+        self.all_forms.iter().any(|(form, _)| form.own.is_some() && form.parts.contains(&Part::ClockOffset))
     }
 
     /// Why a form cannot be used in the next line, if it cannot.
@@ -196,12 +200,13 @@ impl Reader {
         if let Some(problem) = self.misplaced(line).or_else(|| self.reaction(line)) {
             return line.mistake(&problem);
         }
-        let correction = super::correction::of(self, line);
+        // The corrector would take a `#` in a value for a comment, and so accept anything after it.
+        let correction = super::correction::of(self, line).filter(|_| !line.text.contains('#'));
         if let Some(problem) = misses.problem() {
             return correction.into_iter().fold(line.mistake(problem), Mistake::offering);
         }
-        if let Some(problem) = correction.is_none().then(|| self.unknown_server(line, misses)).flatten() {
-            return line.mistake(&problem);
+        if let Some(problem) = self.unknown_server(line, misses, correction.is_some()) {
+            return correction.into_iter().fold(line.mistake(&problem), Mistake::offering);
         }
         let mut words = line.clone();
         words.eat(DENIAL);
@@ -229,16 +234,22 @@ impl Reader {
         words.expected_offering(&what, &Vec::from_iter(choices.iter().map(String::as_str)), correction)
     }
 
-    /// The problem of a line that would be right with a server in place of a name.
-    fn unknown_server(&self, line: &Words<'_>, misses: &Misses) -> Option<String> {
+    /// The problem of a line that would be right with a server in place of a name. If the line can also be corrected
+    /// in another way, the name must look like a server's.
+    fn unknown_server(&self, line: &Words<'_>, misses: &Misses, has_correction: bool) -> Option<String> {
         let mut words = line.clone();
         words.position = misses.position;
         let name = words.peek().filter(|word| is_name(word) && self.node(word).is_none())?;
+        if has_correction && name.len() > 1 && !name.ends_with(char::is_numeric) {
+            return None;
+        }
         // A side of a cut may be meant as a client, which its own problem says.
         let is_explained = misses.reasons.iter().any(|miss| matches!(miss, Miss::Expected(..)));
         let servers = &self.glossary.names.servers;
         let fits = |server: &String| {
-            words.with_next(server).is_some_and(|text| self.form_of(&Words::new(line.number, &text)).is_ok())
+            words
+                .with_next(server)
+                .is_some_and(|text| self.form_of(&self.disambiguated(Words::new(line.number, &text))).is_ok())
         };
         (!is_explained && servers.iter().any(fits)).then(|| {
             say!(
