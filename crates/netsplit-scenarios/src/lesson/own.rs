@@ -181,9 +181,22 @@ pub fn with_step(text: &str, record: &RunRecord, at: SimTime) -> String {
     format!("{text}\n\n## {title}\n\n```step\nscenario = \"{link}\"\nat = \"{millis}ms\"\n```\n\n{body}\n")
 }
 
+/// The words of a title that a lesson's name has at most.
+const WORDS_IN_NAME: usize = 8;
+
+/// Whether a lesson's name tells this title from others. Stored answer sheets fix how names are made, so a name lacks
+/// all letters beyond ASCII, and the end of a long title.
+pub fn is_whole_in_name(title: &str) -> bool {
+    let has_other_letters = title.contains(|letter: char| !letter.is_ascii() && letter.is_alphanumeric());
+    !has_other_letters && ascii_words(title).count() <= WORDS_IN_NAME
+}
+
+fn ascii_words(title: &str) -> impl Iterator<Item = &str> {
+    title.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty())
+}
+
 fn name_of(title: &str) -> String {
-    let words = title.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
-    match Vec::from_iter(words.take(8)).join("-").to_ascii_lowercase().as_str() {
+    match Vec::from_iter(ascii_words(title).take(WORDS_IN_NAME)).join("-").to_ascii_lowercase().as_str() {
         "" => [PREFIX, "lesson"].concat(),
         words => [PREFIX, words].concat(),
     }

@@ -135,6 +135,17 @@ fn work_survives_a_new_title_but_goes_to_no_other_student_or_lesson() {
 }
 
 #[test]
+fn lessons_whose_titles_have_no_latin_letter_keep_their_work_apart() {
+    let first = asking(&["Why?"]).replace("A leader alone", "Выборы");
+    let (browser, _) = Browser::after_work_on(&first);
+    let other =
+        asking(&["How?"]).replace("A leader alone", "Журнал").replace("say = \"One\"", "say = \"None\"");
+    let other = browser.open(&link_to(&other));
+    assert_eq!((learning(&other).step(), learning(&other).points().0), (0, 0));
+    assert_eq!(answers(&browser.open(&link_to(&first))), ["Because."]);
+}
+
+#[test]
 fn starting_again_keeps_only_the_first_attempt_at_a_prediction() {
     let text = asking(&["Why?"]);
     let (browser, mut tab) = Browser::after_work_on(&text);

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use netsplit_scenarios::lesson::naming::{key_of, keys};
+use netsplit_scenarios::lesson::own;
 use netsplit_scenarios::lesson::own::OwnLesson;
 use netsplit_scenarios::lesson::solution::{CheckRequest, check_against, right_choice_at};
 use netsplit_scenarios::lesson::student::Student;
@@ -58,7 +59,10 @@ pub struct Predicted {
 
 impl Learning {
     pub(super) fn storage_key(&self) -> String {
-        [&*self.keys.lesson, "/", self.student().map_or("", Student::id)].concat()
+        let title = &self.lesson().title;
+        let is_ambiguous = self.own.is_some() && !own::is_whole_in_name(title);
+        let suffix = if is_ambiguous { ["-", &key_of(&[title])].concat() } else { String::new() };
+        [&*self.keys.lesson, &suffix, "/", self.student().map_or("", Student::id)].concat()
     }
 
     fn attempts(&self, spot: Spot) -> Option<&Attempts> {
