@@ -9,7 +9,7 @@ use super::code;
 use super::forms::{Form, Kind, Part};
 use super::play::possible;
 use super::transcript::TRANSCRIBER;
-use super::{Draft, offers, own_offers};
+use super::{Draft, offers, own_offers, read};
 use crate::stepping;
 
 /// What can be added to the lines that send something, and the lines that are no forms.
@@ -117,6 +117,8 @@ pub fn topics(draft: &Draft, run: &dyn Run) -> [(&'static str, Vec<Topic>); 4] {
 pub struct Trials {
     text: String,
     examples: Vec<String>,
+    /// The examples about a client that no line has introduced.
+    unreadable: Vec<String>,
 }
 
 impl Trials {
@@ -125,13 +127,25 @@ impl Trials {
         if !draft.has_settings() || draft.transcript().is_some() {
             return Self::default();
         }
-        let examples = Vec::from_iter(topics.iter().map(|topic| topic.example.clone()));
+        // An attempt would introduce its client to the later ones, so such an example is read by itself.
+        let about_client = draft.plan().forms.iter().filter(|form| form.kind != Kind::Request);
+        let helps = Vec::from_iter(
+            about_client.filter(|it| it.parts.contains(&Part::Client)).map(|it| told(it.help)),
+        );
+        let is_readable = |topic: &&Topic| {
+            let (text, line) = draft.with_lines_after(step, std::slice::from_ref(&topic.example));
+            !helps.contains(&topic.help)
+                || !matches!(read::read(&text), Ok((_, Some(mistake))) | Err(mistake) if mistake.line == line)
+        };
+        let (examples, unreadable): (Vec<_>, Vec<_>) = topics.iter().partition(is_readable);
+        let [examples, unreadable] =
+            [examples, unreadable].map(|all| Vec::from_iter(all.into_iter().map(|it| it.example.clone())));
         let attempts = Vec::from_iter(examples.iter().map(|example| format!("impossible: {example}")));
         let (text, last) = draft.with_lines_after(step, &attempts);
         let (lines, code) = code::split(&text);
         let above = String::from_iter(lines.split_inclusive('\n').take(last));
         let text = code.map_or_else(|| above.clone(), |code| code::appended(&above, &code.text));
-        Self { text, examples }
+        Self { text, examples, unreadable }
     }
 
     /// The examples that are impossible, or would not be played.
@@ -144,7 +158,7 @@ impl Trials {
             let line = draft.steps().iter().rfind(|it| it.text.strip_prefix("impossible: ") == Some(example));
             line.is_some_and(|line| line.gist.as_deref() != Some(possible()))
         };
-        self.examples.iter().filter(is_refused).cloned().collect()
+        self.examples.iter().filter(is_refused).chain(&self.unreadable).cloned().collect()
     }
 }
 
