@@ -5,7 +5,7 @@ use netsplit_scenarios::gallery;
 use netsplit_sim::encode::Digest;
 
 /// The number of the failing run and the digest of its shrunk document. Tuning the search changes both.
-const RESULT: (u64, &str) = (33, "5ecdc8bd07eaf8dc");
+const RESULT: (u64, &str) = (33, "2bbcc9878d0962b2");
 
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
 #[cfg_attr(not(target_arch = "wasm32"), test)]
