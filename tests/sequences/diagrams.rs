@@ -252,9 +252,15 @@ fn is_state(run: &dyn Run, placed: &PlacedBox) -> bool {
         Aspect::Values => {
             first.trim_start_matches("x=") == latest_value(run, placed.node).unwrap_or("nothing".to_owned())
         }
-        Aspect::Details => placed.cells.iter().all(|(cell, _)| facts.details.contains(&cell.label)),
+        Aspect::Details => {
+            placed.cells.iter().all(|(cell, _)| facts.details.iter().any(|it| it.text == cell.label))
+        }
         Aspect::Discarded => *first == facts.marks.discarded[0],
-        Aspect::Commit => *first == format!("#{} committed", view.logs().next().unwrap().settled),
+        Aspect::Commit => {
+            let settled = view.logs().next().unwrap().settled;
+            let entry = first.trim_start_matches("x=").trim_end_matches(" committed");
+            entry == format!("#{settled}") || value_at(settled).is_some_and(|value| value == entry)
+        }
         Aspect::Log => {
             let entries = &view.logs().next().unwrap().entries;
             let cells = placed.cells.iter().map(|(cell, _)| cell).filter(|cell| !cell.label.starts_with('#'));

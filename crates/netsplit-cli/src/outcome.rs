@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use netsplit_sim::describe::sequence_facts::FieldValue;
-use netsplit_sim::describe::state_facts::ServerFacts;
+use netsplit_sim::describe::state_facts::{ServerFacts, StateDetail};
 use netsplit_sim::describe::{LogPanel, NodeView, Window, shown_key, shown_value};
 use netsplit_sim::history::{Function, OpRow, Outcome};
 use netsplit_sim::id::NodeId;
@@ -156,9 +156,10 @@ fn servers(run: &dyn Run) -> Vec<Server> {
 }
 
 /// The details that have a value, after the label that a script writes beside the server.
-fn with_label(run: &dyn Run, id: NodeId, details: Vec<String>) -> Vec<String> {
+fn with_label(run: &dyn Run, id: NodeId, details: Vec<StateDetail>) -> Vec<String> {
     let label = run.display().annotations().servers.get(usize::from(id.index())).map(|it| it.label.clone());
-    label.into_iter().chain(details).filter(|it| !it.is_empty() && !it.ends_with(" –")).collect()
+    let details = details.into_iter().filter(|detail| !detail.is_unset).map(|detail| detail.text);
+    label.into_iter().filter(|label| !label.is_empty()).chain(details).collect()
 }
 
 /// The log of a view, with the values that its cells abbreviate.

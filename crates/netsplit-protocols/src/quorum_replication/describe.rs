@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use netsplit_sim::clock::LocalTime;
 use netsplit_sim::describe::display::MessageLabel;
-use netsplit_sim::describe::state_facts::{ServerFacts, SideFacts};
+use netsplit_sim::describe::state_facts::{ServerFacts, SideFacts, StateDetail};
 use netsplit_sim::describe::{
     About, Answer, Ask, BadSetting, Describe, Facts, Images, MessageView, NodeView, Paper, Question,
     Replicas, Settings, SideView, Subject, Window,
@@ -73,7 +73,11 @@ impl Describe for DeployedQuorums {
                 .filter(|_| config.reconciliation == Reconciliation::LastWriterWins)
                 .map(views::server::timestamps)
                 .unwrap_or_default(),
-            details: in_sequence.map(views::server::hint_names).unwrap_or_default(),
+            details: in_sequence
+                .into_iter()
+                .flat_map(views::server::hint_names)
+                .map(StateDetail::new)
+                .collect(),
             ..ServerFacts::default()
         }
     }

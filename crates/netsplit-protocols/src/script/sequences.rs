@@ -7,6 +7,7 @@ use netsplit_sim::describe::notation::Names;
 use netsplit_sim::describe::sequence_facts::{
     Clocks, FieldValue, OwnLine, ParameterKind, ScriptFacts, ScriptState, SequenceFacts, Trial,
 };
+use netsplit_sim::describe::state_facts::StateDetail;
 use netsplit_sim::describe::state_facts::{Bar, LaneMarks};
 use netsplit_sim::extension::sequence::Sequence;
 use netsplit_sim::history::Operation;
@@ -270,7 +271,7 @@ pub(super) fn content(config: &Config, message: &Message) -> Option<String> {
 }
 
 /// Each short field with its value, or only those that `SHOW` chooses.
-pub(super) fn details(config: &Config, id: NodeId, state: &Data) -> Vec<String> {
+pub(super) fn details(config: &Config, id: NodeId, state: &Data) -> Vec<StateDetail> {
     let Some(sequence) = &config.sequence else { return Vec::new() };
     let show = config.script.show();
     let chosen = show.and_then(|show| show.fields.as_ref());
@@ -290,9 +291,11 @@ pub(super) fn details(config: &Config, id: NodeId, state: &Data) -> Vec<String> 
         let server = server.and_then(|index| sequence.names.servers.get(usize::from(index))).cloned();
         let text = server.unwrap_or_else(|| without_brackets(&value));
         match text.as_str() {
-            "true" => Some(words),
-            _ if value.value().is_unit() => Some(say!("no {field}", field = words)),
-            _ => (text.chars().count() <= LONGEST).then(|| [words, text].join(" ")),
+            "true" => Some(StateDetail::new(words)),
+            _ if value.value().is_unit() => {
+                Some(StateDetail { text: say!("no {field}", field = words), is_unset: true })
+            }
+            _ => (text.chars().count() <= LONGEST).then(|| StateDetail::new([words, text].join(" "))),
         }
     };
     config.script.server_fields().iter().filter(is_shown).filter_map(detail).collect()

@@ -43,10 +43,26 @@ pub struct ServerFacts {
     pub versions: Vec<(u32, u64)>,
     /// By key, the timestamp of the value that it holds, if timestamps order the versions instead.
     pub timestamps: Vec<(u32, crate::clock::LocalTime)>,
-    /// Further parts of its state, each in the few words of a box in a diagram: `A for S3`.
-    pub details: Vec<String>,
+    /// Further parts of its state.
+    pub details: Vec<StateDetail>,
     /// What a diagram marks on its lane.
     pub marks: LaneMarks,
+}
+
+/// A part of a server's state, in the few words of a box in a diagram.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StateDetail {
+    /// Such as `A for S3`, or `no leader`.
+    pub text: String,
+    /// Whether it only says that a field has no value.
+    pub is_unset: bool,
+}
+
+impl StateDetail {
+    /// A part that has a value.
+    pub fn new(text: String) -> Self {
+        Self { text, is_unset: false }
+    }
 }
 
 /// The marks that textbooks draw on a server's lane.

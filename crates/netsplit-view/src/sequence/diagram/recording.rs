@@ -258,10 +258,11 @@ impl<'a> Recorder<'a> {
             recorded.is_named |= is_late;
             recorded.is_drawn |= is_late;
             self.add(id.link.to, Change::Receives(index));
-            let read =
-                self.request_of(id.link.from).filter(|it| it.is_read() && self.run.facts().shows_replicas());
-            let own =
-                read.and_then(|read| servers::own_value(&*self.run, id.link.to, read.key, &self.colours));
+            let request = self.request_of(id.link.from).filter(|_| self.run.facts().shows_replicas());
+            let own = request.and_then(|request| match request.is_read() {
+                true => servers::own_value(&*self.run, id.link.to, request.key, &self.colours),
+                false => servers::outdated_write(&*self.run, id.link.to, &request),
+            });
             own.into_iter().for_each(|change| self.add(id.link.to, change));
         }
         Some(index)

@@ -1,8 +1,9 @@
 //! The boxes on the servers' lanes. Each comes from comparing a server with what its lane has shown so far.
 
 use netsplit_sim::clock::LocalTime;
-use netsplit_sim::describe::state_facts::{EntryKind, LaneMarks, ServerFacts};
-use netsplit_sim::describe::{LogCell, NodeView, Window, shown_key};
+use netsplit_sim::describe::sequence_facts::Clocks;
+use netsplit_sim::describe::state_facts::{EntryKind, LaneMarks, ServerFacts, StateDetail};
+use netsplit_sim::describe::{LogCell, NodeView, Window, shown_key, shown_value};
 use netsplit_sim::history::Operation;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
@@ -43,7 +44,7 @@ pub(super) struct Shown {
     entries: Vec<LogCell>,
     settled: u64,
     values: Vec<Held>,
-    details: Vec<String>,
+    details: Vec<StateDetail>,
     marks: LaneMarks,
     /// Whether it has restarted since its values were last shown. Then one that is gone was lost, and not deleted.
     has_restarted: bool,
@@ -59,7 +60,7 @@ impl Shown {
 
     /// Lets the next boxes have all details that have a value. A student needs to know how a server begins.
     pub(super) fn forget_details(&mut self) {
-        self.details.retain(|detail| detail.ends_with('–'));
+        self.details.retain(|detail| detail.is_unset);
     }
 
     pub(super) fn leads(&self, run: &dyn Run) -> bool {
@@ -103,9 +104,9 @@ impl Shown {
         before.into_iter().chain(boxes.into_iter().flatten()).chain(after).collect()
     }
 
-    fn details(&mut self, now: Vec<String>) -> Option<Change> {
+    fn details(&mut self, now: Vec<StateDetail>) -> Option<Change> {
         let new = now.iter().filter(|detail| !self.details.contains(detail));
-        let cells = Vec::from_iter(new.map(|label| Cell { label: label.clone(), ..Cell::default() }));
+        let cells = Vec::from_iter(new.map(|detail| Cell { label: detail.text.clone(), ..Cell::default() }));
         self.details = now;
         (!cells.is_empty()).then_some(Change::Shows(Aspect::Details, cells))
     }
@@ -236,6 +237,19 @@ pub(super) fn own_value(run: &dyn Run, server: NodeId, key: u32, colours: &Value
     let facts = run.state_facts().server(server, &run.node(server));
     let held = Held::all(run, server, &facts).into_iter().find(|held| held.key == key)?;
     Some(Change::Shows(Aspect::Values, vec![held.cell(run, colours)]))
+}
+
+/// The box of a write that a server stamps and at once discards, because it holds a later timestamp. No message may
+/// ever carry that write.
+pub(super) fn outdated_write(run: &dyn Run, server: NodeId, write: &Operation) -> Option<Change> {
+    if run.facts().sequences().clocks != Clocks::OfServers || !clocks::are_set(run) {
+        return None;
+    }
+    let facts = run.state_facts().server(server, &run.node(server));
+    let (_, held) = by_key(&facts.timestamps, write.key, |it| it.0)?;
+    let (now, _) = run.clock(server);
+    let label = clocks::stamped(run, shown_value(write.value), Some(now));
+    (*held > now).then(|| Change::Shows(Aspect::Discarded, vec![keyed_cell(run, write.key, label)]))
 }
 
 impl Held {
