@@ -1,12 +1,14 @@
 //! Compatibility with saved links: each file in `released/` is named after the commit that produced its links
 //! and digests. A link must open the same run, unless it is listed here; then it must warn that it may differ.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::ops::RangeInclusive;
 use std::path::Path;
 
+use netsplit_scenarios::link::fingerprint::Fingerprint;
 use netsplit_scenarios::link::fragment::parse_fragment;
-use netsplit_scenarios::link::load;
+use netsplit_scenarios::link::{Opened, load};
 use netsplit_scenarios::open::open;
 use netsplit_sim::id::Step;
 use netsplit_sim::run::{Run, Stopped};
@@ -39,6 +41,10 @@ fn kept() -> Vec<Kept> {
         }
     }
     kept
+}
+
+fn loaded(kept: &Kept) -> Opened {
+    load(&parse_fragment(&kept.link).expect("it is a link")).expect("it opens")
 }
 
 /// Opens a link with this version. Returns the run at the link's moment, and whether the page warns that it may differ.
@@ -77,4 +83,59 @@ fn every_released_link_opens_the_same_run_unless_it_is_listed_and_warns() {
     let problem = |kept: &Kept| Some(format!("{}:{}: {}", kept.commit, kept.line, check(kept).err()?));
     let wrong = Vec::from_iter(all.iter().filter_map(problem));
     assert!(wrong.is_empty(), "{} do not open as they did:\n{}", wrong.len(), wrong.join("\n"));
+}
+
+/// A digest covers no title, drawn wall or moment. `stored/documents.txt` has the CRC-32 of each link's scenario file.
+#[test]
+fn every_released_link_loads_the_same_document() {
+    let stored = BTreeSet::from_iter(include_str!("stored/documents.txt").lines());
+    let line = |kept: &Kept| {
+        let checksum = crc32fast::hash(loaded(kept).record.to_json().as_bytes());
+        format!("{}:{} {checksum:08x}", kept.commit, kept.line)
+    };
+    let changed = Vec::from_iter(kept().iter().map(line).filter(|line| !stored.contains(line.as_str())));
+    assert_eq!(changed, [""; 0]);
+}
+
+#[test]
+fn a_released_link_keeps_its_fingerprint_and_its_second_run() {
+    let (mut fingerprints, mut pairs) = (0, 0);
+    for kept in kept().iter().filter(|kept| kept.commit.ends_with("-fields")) {
+        if let Some(stored) = parse_fragment(&kept.link).unwrap().h {
+            let (mut run, _) = opened(&kept.link).unwrap();
+            let step = run.step();
+            assert_eq!(Fingerprint::take(&mut *run, step), Ok(stored));
+            fingerprints += 1;
+        }
+        if let Some(second) = loaded(kept).versus {
+            assert_eq!(second.scenario.nodes, 3);
+            pairs += 1;
+        }
+    }
+    assert_eq!((fingerprints, pairs), (3, 1));
+}
+
+#[test]
+fn released_links_use_every_field_of_the_schema() {
+    let mut used = BTreeSet::from(["$schema".to_owned()]);
+    for kept in kept() {
+        let document = serde_json::from_str(&loaded(&kept).record.to_json()).unwrap();
+        visit_fields(&document, &mut |name, _| drop(used.insert(name.to_owned())));
+    }
+    let schema = serde_json::from_str(include_str!("../docs/scenario.schema.json")).unwrap();
+    let mut unused = BTreeSet::new();
+    visit_fields(&schema, &mut |name, value| {
+        let fields =
+            value.as_object().filter(|_| name == "properties").into_iter().flat_map(|all| all.keys());
+        unused.extend(fields.filter(|field| !used.contains(*field)).cloned());
+    });
+    assert_eq!(Vec::from_iter(unused), [""; 0], "add a link with each of these when it is released");
+}
+
+fn visit_fields(value: &Value, visit: &mut dyn FnMut(&str, &Value)) {
+    for (name, field) in value.as_object().into_iter().flatten() {
+        visit(name, field);
+        visit_fields(field, visit);
+    }
+    value.as_array().into_iter().flatten().for_each(|item| visit_fields(item, visit));
 }

@@ -16,7 +16,10 @@ const SERVERS: [&str; 3] = ["S1", "S2", "S3"];
 /// Random sequences on each of these systems.
 fn beginnings(systems: &[&'static str], full_count: u64) -> impl ParallelIterator<Item = String> {
     let seeds = (0..few(full_count)).into_par_iter();
-    seeds.map(|seed| grown(systems[seed as usize % systems.len()], seed, 8 + seed as usize % 13).0)
+    let grow = |seed| grown(systems[seed as usize % systems.len()], seed, 8 + seed as usize % 13);
+    let (texts, played): (Vec<_>, Vec<_>) = seeds.map(grow).map(|(text, it)| (text, it.lines.len())).unzip();
+    assert!(played.iter().sum::<usize>() >= 2 * texts.len(), "too few lines were played: {played:?}");
+    texts.into_par_iter()
 }
 
 fn last_result(beginning: &str, lines: &str) -> LineResult {

@@ -75,9 +75,12 @@ pub(super) fn grown(system: &str, seed: u64, tries: usize) -> (String, Played) {
             longest = (text, played);
         }
     }
-    // Among thousands of short sequences, some draw only lines that cannot be played.
-    let least = if tries > 20 { tries / 8 } else { 0 };
-    assert!(longest.1.lines.len() >= least, "too few of {tries} lines were played:\n{}", longest.0);
+    // A short sequence may draw only lines that cannot be played, so its caller checks the total.
+    assert!(
+        tries <= 20 || longest.1.lines.len() >= tries / 8,
+        "too few of {tries} lines were played:\n{}",
+        longest.0
+    );
     longest
 }
 

@@ -33,6 +33,36 @@ fn every_released_sequence_has_the_same_result_in_each_line() {
     }
 }
 
+/// The lines of `4766a1a5.jsonl` whose scripts keep their state in another form, and their digests today.
+const NEW_DIGESTS: [(usize, &str); 11] = [
+    (1, "cb0480c97658ea31"),
+    (3, "f316e1a6131e19a0"),
+    (6, "2c38bb9378767518"),
+    (11, "cd86f4ce8c39ea22"),
+    (14, "65d9118623932aa6"),
+    (19, "c0b2f6c8ef02543a"),
+    (24, "6479fbbc4614fd04"),
+    (35, "f02085dd058c0e0d"),
+    (38, "14e80165f20713f5"),
+    (39, "cd86f4ce8c39ea22"),
+    (47, "1c358f63ecf51dd3"),
+];
+
+#[test]
+fn every_released_sequence_has_its_digest() {
+    for (line, row) in (1..).zip(RELEASED[1].lines()) {
+        let row: Value = serde_json::from_str(row).unwrap();
+        let new = NEW_DIGESTS.iter().find(|(own, _)| *own == line).map(|(_, digest)| *digest);
+        // A transcript has no run.
+        let Some(digest) = new.or(row["digest"].as_str()).filter(|digest| !digest.is_empty()) else {
+            continue;
+        };
+        let item = parse_fragment(row["link"].as_str().unwrap()).unwrap().take_sequence().unwrap();
+        let played = sequence::play(&link::text(&item).unwrap()).unwrap();
+        assert_eq!(finished(&played.record).digest().to_string(), digest, "line {line}");
+    }
+}
+
 /// Each file was exported by 4766a1a5, from a text whose last line has another result by the textbook's rules.
 #[test]
 fn a_saved_scenario_keeps_its_rules_and_the_results_of_its_lines() {

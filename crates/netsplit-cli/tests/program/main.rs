@@ -51,6 +51,7 @@ mod sites;
 mod sites_arithmetic;
 mod sites_relations;
 mod solving;
+mod stored_traces;
 mod strips;
 mod summing_up;
 mod totals;
