@@ -156,15 +156,12 @@ fn a_layer_uses_only_those_before_it_and_the_table_of_lazy_parts() {
             let (_, file) = path.rsplit_once("/src/").expect("it is under the root");
             let module =
                 Vec::from_iter(file.trim_end_matches(".rs").split('/').filter(|name| *name != "mod"));
-            if ["lib", "main", "compat"].contains(&module[0]) || module.contains(&"tests") {
+            if ["lib", "main"].contains(&module[0]) || module.contains(&"tests") {
                 continue;
             }
             let own = layers.iter().position(|layer| *layer == module[0]);
             let allowed = &layers[..=own.unwrap_or_else(|| panic!("the table in lib.rs lacks {path}"))];
             let code = text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
-            // These lines only keep the released paths of deprecated items.
-            let lines = code.lines().filter(|line| !line.starts_with("pub use crate::compat::"));
-            let code = Vec::from_iter(lines).join("\n");
             let used = top_level_names(code.parse().expect("it is Rust"), module.len());
             let forbidden =
                 used.into_iter().filter(|used| used != "parts" && !allowed.contains(&used.as_str()));
@@ -235,11 +232,12 @@ fn the_page_names_no_parameter_of_a_lab() {
 }
 
 #[test]
-fn deprecated_items_and_decisions_by_colour_are_in_compat() {
+fn only_the_conventions_decide_by_colour() {
     let all = sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates"));
-    for (path, text) in all.iter().filter(|(path, _)| path.contains("/src/") && !path.contains("/src/compat"))
+    for (path, text) in
+        all.iter().filter(|(path, _)| path.contains("/src/") && !path.ends_with("/conventions.rs"))
     {
-        let patterns = ["#[deprecated", "== Tone::Lead", "== Tone::Contend", "== Tone::Client", "Role::LIAR"];
+        let patterns = ["== Tone::Lead", "== Tone::Contend", "== Tone::Client"];
         assert_eq!(patterns.iter().find(|pattern| text.contains(*pattern)), None, "in {path}");
     }
 }

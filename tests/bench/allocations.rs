@@ -2,7 +2,7 @@
 //! counting allocator would slow down the other benchmarks.
 
 use allocation_counter::measure;
-use netsplit_protocols::raft::{DeployedProperties, DeployedRaft};
+use netsplit_protocols::raft::{Raft, RaftProperties};
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_sim::event::StepReport;
 use netsplit_sim::id::Step;
@@ -18,7 +18,7 @@ fn main() {
     for (what, count) in [
         ("heartbeats: world alone", in_world(&quiet)),
         ("heartbeats: run", in_run::<()>(&quiet)),
-        ("heartbeats: run with properties checked", in_run::<DeployedProperties>(&quiet)),
+        ("heartbeats: run with properties checked", in_run::<RaftProperties>(&quiet)),
         ("steady with clients: world alone", in_world(&steady)),
         ("steady with clients: run", in_run::<()>(&steady)),
     ] {
@@ -34,7 +34,7 @@ fn in_world(record: &RunRecord) -> u64 {
     measure(|| step_world(&mut world, &mut report, EVENTS)).count_total
 }
 
-fn in_run<O: Properties<DeployedRaft>>(record: &RunRecord) -> u64 {
+fn in_run<O: Properties<Raft>>(record: &RunRecord) -> u64 {
     let mut run = workloads::run::<O>(record);
     let mut go = |to: u64| {
         run.run_to_step(Step(to), u32::MAX).expect("a workload is no livelock");

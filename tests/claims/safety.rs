@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit_protocols::raft::{self, DeployedRaft};
+use netsplit_protocols::raft::{self, Raft};
 use netsplit_seeds::scaled;
 use netsplit_sim::describe::{Describe, Panel, ParamValue};
 use netsplit_sim::run::Run;
@@ -25,13 +25,12 @@ fn play(seed: u64) -> Result<u64, String> {
     params.insert("backtracking".to_owned(), ParamValue::Name(backtracking.to_owned()));
     params.insert("max_entries_per_append".to_owned(), ParamValue::Number(swarm.options.between(1, 8)));
 
-    let settings =
-        DeployedRaft::about().settings(&params, &BTreeSet::new()).map_err(|bad| bad.to_string())?;
+    let settings = Raft::about().settings(&params, &BTreeSet::new()).map_err(|bad| bad.to_string())?;
     let mut run = raft::boot(swarm.setup, &settings, swarm.script).map_err(|bad| bad.to_string())?;
     run.run_until(END, u32::MAX).map_err(|stopped| stopped.to_string())?;
     if let Some((moment, violation)) = run.violations().first() {
-        let property = DeployedRaft::about().properties[usize::from(violation.property)].title;
-        let how = DeployedRaft::about().sentence(&violation.note);
+        let property = Raft::about().properties[usize::from(violation.property)].title;
+        let how = Raft::about().sentence(&violation.note);
         return Err(format!("{property} broken at {}: {how}", moment.time));
     }
     for id in run.topology().servers() {

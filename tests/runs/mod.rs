@@ -9,7 +9,6 @@ mod fault_rules;
 mod lost_writes;
 mod orders;
 mod raft_client;
-mod released_types;
 mod script_display;
 mod summaries;
 mod travel;

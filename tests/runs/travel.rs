@@ -1,7 +1,7 @@
 //! Every gallery scenario still ends with its golden digest after seeking, forking, editing and restoring
 //! under any memory limit; and a steady-state event allocates nothing.
 
-use netsplit_protocols::raft::DeployedRaft;
+use netsplit_protocols::raft::Raft;
 use netsplit_scenarios::gallery::gallery;
 use netsplit_seeds::{combinations, one_in, scaled};
 use netsplit_sim::describe::Describe;
@@ -106,11 +106,10 @@ fn an_event_of_the_steady_state_allocates_nothing() {
     let record = record.expect("a gallery scenario is valid");
     let mut setup = record.scenario.setup();
     setup.until = SimTime::MAX;
-    let settings =
-        DeployedRaft::about().settings(&record.scenario.params, &record.scenario.flaws).expect("valid");
-    let config = DeployedRaft::configure(&settings, setup.topology()).expect("valid");
+    let settings = Raft::about().settings(&record.scenario.params, &record.scenario.flaws).expect("valid");
+    let config = Raft::configure(&settings, setup.topology()).expect("valid");
     let mut report = StepReport::default();
-    let mut world = World::<DeployedRaft>::new(setup, config, &mut report);
+    let mut world = World::<Raft>::new(setup, config, &mut report);
     let mut steps = |count: u32| {
         for _ in 0..count {
             world.step(&mut report).expect("it is no livelock");

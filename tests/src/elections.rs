@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_protocols::raft::{DeployedRaft, Server};
+use netsplit_protocols::raft::{Raft, Server};
 use netsplit_sim::describe::{Describe, Mark, ParamValue};
 use netsplit_sim::execution::Execution;
 use netsplit_sim::history::Operation;
@@ -35,7 +35,7 @@ pub struct Cluster {
 const ELECTION: TimerName = TimerName(0);
 const HEARTBEAT: TimerName = TimerName(1);
 
-type RaftRun = Execution<DeployedRaft, ()>;
+type RaftRun = Execution<Raft, ()>;
 
 impl Cluster {
     fn majority(&self) -> u16 {
@@ -63,8 +63,8 @@ impl Cluster {
         ]);
         let params = params.into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
         let setup = self.setup(seed);
-        let settings = DeployedRaft::about().settings(&params, &Default::default()).expect("in range");
-        let config = DeployedRaft::configure(&settings, setup.topology()).expect("they make sense together");
+        let settings = Raft::about().settings(&params, &Default::default()).expect("in range");
+        let config = Raft::configure(&settings, setup.topology()).expect("they make sense together");
         Execution::new(setup, config, Vec::new()).expect("nothing is scripted")
     }
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit_protocols::quorum_replication::{self, DeployedQuorums};
+use netsplit_protocols::quorum_replication::{self, QuorumReplication};
 use netsplit_sim::describe::{Describe, ParamValue};
 use netsplit_sim::history::{OpRow, Operation, Outcome, Value};
 use netsplit_sim::id::{Link, NodeId, WallId};
@@ -138,7 +138,7 @@ impl Ringed {
     /// Runs the simulation up to this time.
     pub fn run_to(&self, time: SimTime) -> Box<dyn Run> {
         let settings =
-            DeployedQuorums::about().settings(&self.params, &BTreeSet::new()).expect("known settings");
+            QuorumReplication::about().settings(&self.params, &BTreeSet::new()).expect("known settings");
         let script = self.script.clone();
         let mut run =
             quorum_replication::boot(self.setup.clone(), &settings, script).expect("a sensible ring");

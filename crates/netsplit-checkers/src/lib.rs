@@ -6,7 +6,6 @@
 #![warn(missing_docs)]
 
 pub mod causal;
-mod compat;
 pub mod convergence;
 #[doc(hidden)]
 pub mod evidence;
@@ -22,5 +21,3 @@ pub mod sequential;
 pub mod session;
 pub mod verdict;
 pub mod words;
-
-pub use compat::*;

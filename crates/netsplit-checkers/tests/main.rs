@@ -2,7 +2,6 @@
 
 mod linear;
 mod measures;
-mod outcomes;
 mod regular;
 mod weaker;
 mod words;

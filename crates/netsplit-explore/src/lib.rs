@@ -39,7 +39,6 @@
 
 #[doc(hidden)]
 pub mod batch;
-mod compat;
 pub mod curve;
 pub mod find;
 pub mod grade;

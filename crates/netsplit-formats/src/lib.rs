@@ -38,7 +38,6 @@ use netsplit_sim::event::Event;
 use netsplit_sim::run::{Run, Stopped};
 use thiserror::Error;
 
-mod compat;
 pub mod content;
 pub mod edn;
 pub mod history;

@@ -19,7 +19,6 @@
 //! crate does no I/O, reads no system clock and does not depend on how it is displayed.
 #![warn(missing_docs)]
 
-mod compat;
 pub mod gossip;
 mod kit;
 pub mod multi_paxos;

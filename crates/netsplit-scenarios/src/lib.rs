@@ -43,7 +43,6 @@
 //! [`Run`](netsplit_sim::run::Run) and [`describe`](netsplit_sim::describe).
 #![warn(missing_docs)]
 
-mod compat;
 pub mod document;
 pub mod edit;
 mod encoding;
@@ -66,4 +65,6 @@ pub mod stepping;
 #[doc(hidden)]
 pub mod warnings;
 
-pub use compat::*;
+// `tests/outsider.rs`, the manual's example of a protocol, imports these two from here.
+pub use document::run_record;
+pub use link::fragment;

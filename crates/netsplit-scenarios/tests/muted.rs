@@ -41,10 +41,8 @@ fn a_document_that_says_nothing_of_it_has_nothing_muted_and_a_short_one_does_not
 }
 
 #[test]
-#[expect(deprecated, reason = "a released item must keep working")]
-fn numbers_of_the_kernel_and_places_in_the_script_translate_both_ways() {
+fn the_kernel_numbers_only_entries_that_are_not_muted() {
     let record = record(vec![muted(crash(1, 0)), crash(2, 1), muted(crash(3, 2)), crash(4, 3)]);
-    assert_eq!([0, 1, 2].map(|number| record.position_of(number)), [Some(1), Some(3), None]);
     assert_eq!([0, 1, 2, 3, 4].map(|place| record.number_of(place)), [None, Some(0), None, Some(1), None]);
 }
 

@@ -42,7 +42,6 @@
 
 mod calls;
 pub mod classics;
-mod compat;
 mod contract;
 pub mod data;
 mod draws;
@@ -76,6 +75,3 @@ pub use mistake::ScriptError;
 pub use names::Names;
 pub use script::Script;
 pub use turn::{Effect, Turn};
-
-#[expect(deprecated)]
-pub use crate::compat::Mistake;

@@ -10,9 +10,6 @@ use crate::hints;
 use crate::library::METERED;
 use crate::library::portable::without_hashes;
 
-#[expect(deprecated)]
-pub use crate::compat::Mistake;
-
 /// A compile-time or run-time error in a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScriptError {

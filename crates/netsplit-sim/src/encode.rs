@@ -179,6 +179,12 @@ impl<T: Encode> Encode for Option<T> {
     }
 }
 
+impl<T: Encode + ?Sized> Encode for &T {
+    fn encode(&self, out: &mut Encoder) {
+        (**self).encode(out);
+    }
+}
+
 impl<T: Encode> Encode for Box<T> {
     fn encode(&self, out: &mut Encoder) {
         (**self).encode(out);
@@ -201,6 +207,14 @@ impl<A: Encode, B: Encode> Encode for (A, B) {
     fn encode(&self, out: &mut Encoder) {
         self.0.encode(out);
         self.1.encode(out);
+    }
+}
+
+impl<A: Encode, B: Encode, C: Encode> Encode for (A, B, C) {
+    fn encode(&self, out: &mut Encoder) {
+        self.0.encode(out);
+        self.1.encode(out);
+        self.2.encode(out);
     }
 }
 

@@ -20,7 +20,6 @@
 //! | serializing run data in documents | serde's derives, with the bounds of [`bounded`] and [`limits`] |
 //! | a protocol without time, for exhaustive search | `transitions` |
 //! | a run of any protocol | [`run`], [`execution`] |
-//! | deprecated items, adapters for released protocol types, and the conventions for protocols that state no facts | `compat` |
 //!
 //! This crate knows no protocol and performs no I/O. The same setup and fault schedule give the same digest
 //! on every machine.
@@ -34,8 +33,6 @@ extern crate self as netsplit_sim;
 pub mod availability;
 pub mod bounded;
 pub mod clock;
-#[doc(hidden)]
-pub mod compat;
 pub mod conditions;
 pub mod context;
 pub mod describe;

@@ -83,12 +83,6 @@ impl<P: Protocol> Configs<P> {
         Self { extension, load_limit, graph: graph.map(|graph| Arc::new(Graph::clone(&graph))), ..self }
     }
 
-    /// The participants' parameters in another protocol's type, without what only the kernel reads.
-    pub(crate) fn converted<Q: Protocol>(&self, convert: impl Fn(&P::Config) -> Q::Config) -> Configs<Q> {
-        let own = self.own.iter().map(|(id, config)| (*id, convert(config))).collect();
-        Configs { own, ..Configs::shared(convert(&self.everybody)) }
-    }
-
     pub(crate) fn extension(&self) -> &Extension {
         &self.extension
     }

@@ -30,7 +30,6 @@
 #![warn(missing_docs)]
 
 pub mod causality;
-mod compat;
 pub mod drawing;
 #[doc(hidden)]
 pub mod explanation;
@@ -51,5 +50,3 @@ pub mod text;
 pub mod timeline;
 #[doc(hidden)]
 pub mod tokens;
-
-pub use compat::*;

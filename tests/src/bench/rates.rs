@@ -1,6 +1,6 @@
 //! Events per second: for the world alone, for a run that records events, and with property checks.
 
-use netsplit_protocols::raft::{DeployedProperties, DeployedRaft};
+use netsplit_protocols::raft::{Raft, RaftProperties};
 use netsplit_protocols::services::Services;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::open::open;
@@ -38,7 +38,7 @@ pub(super) fn text(name: &str, record: &RunRecord, clock: Clock) -> Vec<Row> {
 /// Like `run`, with properties checked after every event, as in the page.
 pub(super) fn checked(name: &str, record: &RunRecord, clock: Clock) -> Vec<Row> {
     row(name, "run with properties checked", || {
-        run_rate(&mut workloads::run::<DeployedProperties>(record), EVENTS, clock)
+        run_rate(&mut workloads::run::<RaftProperties>(record), EVENTS, clock)
     })
 }
 
@@ -120,7 +120,7 @@ fn per_second(count: u64, millis: f64) -> f64 {
 }
 
 /// Steps a bare Raft world through some events; used to count its allocations.
-pub fn step_world(world: &mut World<DeployedRaft>, report: &mut StepReport, events: u64) {
+pub fn step_world(world: &mut World<Raft>, report: &mut StepReport, events: u64) {
     for _ in 0..events {
         world.step(report).expect("a workload is no livelock");
     }

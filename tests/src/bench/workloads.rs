@@ -1,6 +1,6 @@
 //! The workloads of the simulated systems in the benchmarks.
 
-use netsplit_protocols::raft::DeployedRaft;
+use netsplit_protocols::raft::Raft;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_sim::describe::{Describe, Settings};
 use netsplit_sim::execution::{Execution, configure};
@@ -76,10 +76,10 @@ fn record(document: &Value) -> RunRecord {
 }
 
 /// The bare world of a record.
-pub fn world(record: &RunRecord) -> World<DeployedRaft> {
+pub fn world(record: &RunRecord) -> World<Raft> {
     let setup = record.scenario.setup();
-    let settings = settings::<DeployedRaft>(record);
-    let config = DeployedRaft::configure(&settings, setup.topology()).expect("its settings make sense");
+    let settings = settings::<Raft>(record);
+    let config = Raft::configure(&settings, setup.topology()).expect("its settings make sense");
     World::new(setup, config, &mut Default::default())
 }
 
@@ -89,7 +89,7 @@ pub fn clocks() -> RunRecord {
 }
 
 /// Creates a run from a record, observed by `O`.
-pub fn run<O: Properties<DeployedRaft>>(record: &RunRecord) -> Execution<DeployedRaft, O> {
+pub fn run<O: Properties<Raft>>(record: &RunRecord) -> Execution<Raft, O> {
     run_of(record)
 }
 

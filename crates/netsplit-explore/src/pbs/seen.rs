@@ -4,9 +4,6 @@ use netsplit_sim::time::SimDuration;
 
 use crate::tally::Tally;
 
-#[expect(deprecated)]
-pub use crate::compat::Seen;
-
 /// One trial: a write to a fresh key, and a read that starts t after the write returns.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Trial {

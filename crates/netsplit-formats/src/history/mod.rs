@@ -74,9 +74,6 @@ pub use nemesis::Band;
 use reading::Reading;
 use remarks::Remark;
 
-#[expect(deprecated)]
-pub use crate::compat::{Found, Told, is_messages};
-
 /// A parsed history, with the data needed to display it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Imported {

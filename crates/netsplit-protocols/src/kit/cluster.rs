@@ -1,19 +1,16 @@
 //! What properties see of a protocol's servers, whether these are a whole run or a database in a service map.
 
-use std::borrow::Borrow;
-
 use netsplit_sim::id::{NodeId, Topology};
 use netsplit_sim::protocol::Protocol;
 use netsplit_sim::world::World;
 
-/// The servers of one protocol, in their own numbering. The methods are those of [`World`], but `Config` and `Disk`
-/// may be parts of the protocol's types.
-pub(crate) trait Cluster<Config, Server, Disk> {
+/// The servers of one protocol, in their own numbering. The methods are those of [`World`].
+pub(crate) trait Cluster<P: Protocol> {
     fn topology(&self) -> Topology;
-    fn config(&self) -> &Config;
-    fn server(&self, id: NodeId) -> Option<&Server>;
-    fn disk(&self, id: NodeId) -> &Disk;
-    fn durable(&self, id: NodeId) -> &Disk;
+    fn config(&self) -> &P::Config;
+    fn server(&self, id: NodeId) -> Option<&P::Server>;
+    fn disk(&self, id: NodeId) -> &P::Disk;
+    fn durable(&self, id: NodeId) -> &P::Disk;
     fn incarnation(&self, id: NodeId) -> u32;
 
     fn is_of_sequence(&self) -> bool {
@@ -21,28 +18,25 @@ pub(crate) trait Cluster<Config, Server, Disk> {
     }
 }
 
-impl<P, Config, Disk> Cluster<Config, P::Server, Disk> for World<P>
-where
-    P: Protocol<Config: Borrow<Config>, Disk: Borrow<Disk>>,
-{
+impl<P: Protocol> Cluster<P> for World<P> {
     fn topology(&self) -> Topology {
         self.topology()
     }
 
-    fn config(&self) -> &Config {
-        self.config().borrow()
+    fn config(&self) -> &P::Config {
+        self.config()
     }
 
     fn server(&self, id: NodeId) -> Option<&P::Server> {
         self.server(id)
     }
 
-    fn disk(&self, id: NodeId) -> &Disk {
-        self.disk(id).borrow()
+    fn disk(&self, id: NodeId) -> &P::Disk {
+        self.disk(id)
     }
 
-    fn durable(&self, id: NodeId) -> &Disk {
-        self.durable(id).borrow()
+    fn durable(&self, id: NodeId) -> &P::Disk {
+        self.durable(id)
     }
 
     fn incarnation(&self, id: NodeId) -> u32 {

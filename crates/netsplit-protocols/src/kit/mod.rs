@@ -4,7 +4,6 @@
 //! |---|---|
 //! | tables of rules, roles, messages, timers and properties; each row also defines a constant | `tables.rs` |
 //! | parameters and flaws: the form's table, and the values that servers use | `params.rs` |
-//! | parameters beside a released `Config` | `extended.rs` |
 //! | a client that sends requests, follows redirects, retries and times out | `client.rs` |
 //! | a last-write-wins store | `store.rs` |
 //! | what the replicas of a store hold | `replicas.rs` |
@@ -22,7 +21,6 @@ pub(crate) mod boots;
 pub(crate) mod client;
 pub(crate) mod cluster;
 pub(crate) mod cow_vec;
-pub(crate) mod extended;
 pub(crate) mod findings;
 pub(crate) mod key_values;
 #[cfg(test)]

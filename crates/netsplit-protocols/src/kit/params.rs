@@ -160,15 +160,13 @@ macro_rules! choices {
 }
 pub(crate) use choices;
 
-/// Defines the rules that can be broken deliberately: `FLAWS`, and a struct with a flag for each. Those after the
-/// struct have no flag in it.
+/// Defines the rules that can be broken deliberately: `FLAWS`, and a struct with a flag for each.
 macro_rules! flaws {
     (
         $(#[$attribute:meta])*
         pub struct $flaws:ident {
             $($name:ident: $meaning:literal,)*
         }
-        $($other:ident: $other_meaning:literal;)*
     ) => {
         $(#[$attribute])*
         #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -180,13 +178,10 @@ macro_rules! flaws {
         pub(super) const FLAWS: &[netsplit_sim::describe::Flaw] = &[$(netsplit_sim::describe::Flaw {
             name: $crate::kit::tables::dashed!($name),
             meaning: $meaning,
-        },)* $(netsplit_sim::describe::Flaw {
-            name: $crate::kit::tables::dashed!($other),
-            meaning: $other_meaning,
         },)*];
 
         impl $flaws {
-            fn of(settings: &netsplit_sim::describe::Settings) -> Self {
+            pub(super) fn of(settings: &netsplit_sim::describe::Settings) -> Self {
                 Self { $($name: settings.flaw($crate::kit::tables::dashed!($name)),)* }
             }
         }

@@ -129,7 +129,7 @@ macro_rules! roles {
 pub(crate) use roles;
 
 /// Defines `MESSAGES`: each kind's pattern, name, legend label, letter and colour. Their indices are in the
-/// module `kind`, and `kind_of` returns a message's index. A kind without a pattern belongs to another type.
+/// module `kind`, and `kind_of` returns a message's index.
 ///
 /// If all messages have about the same size, `Message, 64 bytes;` gives the kernel all it needs.
 macro_rules! messages {
@@ -146,7 +146,7 @@ macro_rules! messages {
             }
         }
     };
-    ($message:ident; $($name:ident $(: $pattern:pat $(if $condition:expr)?)?
+    ($message:ident; $($name:ident: $pattern:pat $(if $condition:expr)?
         => $called:literal, $short:literal, $letter:literal, $tone:ident;)*) => {
         /// The kinds of messages.
         pub(super) const MESSAGES: &[netsplit_sim::describe::MessageKind] =
@@ -165,7 +165,7 @@ macro_rules! messages {
 
         fn kind_of(message: &$message) -> u8 {
             match message {
-                $($($pattern $(if $condition)? => kind::$name,)?)*
+                $($pattern $(if $condition)? => kind::$name,)*
             }
         }
     };

@@ -54,7 +54,7 @@ impl Server {
     fn compare_with(&self, other: NodeId, ctx: &mut Context<'_>) {
         ctx.note(Note::new(rules::COMPARE, [node(ctx.me), node(other)]));
         let root = self.tree(other, ctx).root();
-        ctx.send(other, Message::Tree(Tree { level: 0, nodes: Rc::new(vec![(0, root)]) }).into());
+        ctx.send(other, Message::Tree(Tree { level: 0, nodes: Rc::new(vec![(0, root)]) }));
     }
 
     /// The tree over the keys shared with another server.
@@ -83,7 +83,7 @@ impl Server {
             ctx.note(Note::new(rules::TREES_DIFFER, args));
             let below = differing.into_iter().flat_map(merkle::children);
             let nodes = below.map(|position| (position, own.node(level, position))).collect();
-            ctx.send(from, Message::Tree(Tree { level, nodes: Rc::new(nodes) }).into());
+            ctx.send(from, Message::Tree(Tree { level, nodes: Rc::new(nodes) }));
         } else {
             let items = self.in_leaves(&differing, from, ctx);
             send_exchange(
@@ -124,5 +124,5 @@ impl Server {
 fn send_exchange(to: NodeId, exchange: Exchange, ctx: &mut Context<'_>) {
     let (ranges, keys) = (exchange.leaves.len() as u64, exchange.items.len() as u64);
     ctx.note(Note::new(rules::EXCHANGE, [node(ctx.me), node(to), ranges, keys]));
-    ctx.send(to, Message::Exchange(exchange).into());
+    ctx.send(to, Message::Exchange(exchange));
 }

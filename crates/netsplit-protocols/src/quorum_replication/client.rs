@@ -11,16 +11,15 @@ use netsplit_sim::id::{NodeId, TimerName};
 use netsplit_sim::note::{Note, node};
 use netsplit_sim::protocol;
 
-use super::DeployedQuorums;
+use super::QuorumReplication;
 use super::about::timer;
 use super::driver;
-use super::message::{self, Action, Answer, Message, Request, Ticket};
+use super::message::{self, Action, Answer, Manner, Message, Request, Ticket};
 use super::object::{self, Object, Reconciliation};
-use super::rpc::{Extra, Manner, Rpc};
 use super::rules;
 use crate::version_vector::VersionVector;
 
-pub(super) type Context<'a> = ClientContext<'a, DeployedQuorums>;
+pub(super) type Context<'a> = ClientContext<'a, QuorumReplication>;
 
 /// The state of a client.
 #[derive(Clone, Debug, Encode, Footprint)]
@@ -51,7 +50,7 @@ pub struct Pending {
     pub operation: Operation,
 }
 
-impl protocol::Client<DeployedQuorums> for Client {
+impl protocol::Client<QuorumReplication> for Client {
     fn timeout_timer() -> Option<TimerName> {
         Some(timer::CLIENT_TIMEOUT)
     }
@@ -61,15 +60,14 @@ impl protocol::Client<DeployedQuorums> for Client {
     }
 
     fn on_request(&mut self, operation: Operation, via: Option<NodeId>, ctx: &mut Context<'_>) {
-        let in_turn =
-            || ctx.config.options.round_robin.then(|| driver::in_turn(self.home, self.serial, ctx))?;
+        let in_turn = || ctx.config.round_robin.then(|| driver::in_turn(self.home, self.serial, ctx))?;
         let server = via.or_else(in_turn).unwrap_or(self.home);
         self.is_second_try = false;
         self.send(operation, server, ctx);
     }
 
-    fn on_message(&mut self, from: NodeId, message: Rpc, ctx: &mut Context<'_>) {
-        if let (Rpc::Basic(Message::Answer(answer)), Some(pending)) = (message, self.pending)
+    fn on_message(&mut self, from: NodeId, message: Message, ctx: &mut Context<'_>) {
+        if let (Message::Answer(answer), Some(pending)) = (message, self.pending)
             && answer.ticket == pending.ticket
         {
             self.on_answer(from, &pending.operation, answer, ctx);
@@ -88,12 +86,13 @@ impl protocol::Client<DeployedQuorums> for Client {
 
 impl Client {
     fn send(&mut self, operation: Operation, server: NodeId, ctx: &mut Context<'_>) {
-        let (key, options) = (operation.key, &ctx.config.options);
-        let level = if operation.is_read() { options.read_level } else { options.write_level };
+        let key = operation.key;
+        let config = ctx.config;
+        let level = if operation.is_read() { config.read_level } else { config.write_level };
         let timestamp =
-            (options.client_timestamps && !operation.is_read()).then(|| self.next_timestamp(ctx.now()));
+            (config.client_timestamps && !operation.is_read()).then(|| self.next_timestamp(ctx.now()));
         let manner = Manner {
-            level: options.is_cassandra().then_some(level),
+            level: config.is_cassandra().then_some(level),
             deletes: operation.is_delete(),
             timestamp,
         };
@@ -117,12 +116,7 @@ impl Client {
         let context = if action == Action::Get { VersionVector::default() } else { self.context(key) };
         self.pending = Some(Pending { ticket, asked, operation });
         let request = Request { ticket, key, action, replicas: operation.replicas, context };
-        let rpc = if manner == Manner::default() {
-            Message::Request(request).into()
-        } else {
-            Extra::Request(request, manner).into()
-        };
-        ctx.send(asked, rpc);
+        ctx.send(asked, Message::Request(request, manner));
         if !self.is_second_try {
             ctx.set_timer(timer::CLIENT_TIMEOUT, ctx.config.client_timeout);
         }
@@ -158,7 +152,7 @@ impl Client {
             }
             // The drivers' default retry policy. Nothing was stored, so even a write is safe to repeat.
             message::Outcome::NotDone
-                if ctx.config.options.round_robin
+                if ctx.config.round_robin
                     && !self.is_second_try
                     && let Some(next) = driver::next_in_plan(from, ctx) =>
             {

@@ -7,10 +7,13 @@ use netsplit_words::say;
 
 use super::level::Level;
 use super::object::Reconciliation;
-use super::options::{Options, Preset};
 use super::ring::MOST_REPLICAS;
 use crate::kit::params::{MS, choices, count, flaws, params, switch};
 use crate::quorum::MOST_SERVERS;
+
+/// Cassandra's defaults.
+const GC_GRACE: SimDuration = SimDuration::from_secs(10 * 86_400);
+const HINT_WINDOW: SimDuration = SimDuration::from_secs(3 * 3_600);
 
 const fn duration(default: u64) -> ParamKind {
     ParamKind::Duration { min: MS / 1_000, max: 3_600_000 * MS, default }
@@ -18,7 +21,7 @@ const fn duration(default: u64) -> ParamKind {
 
 /// A duration that may be longer than any run.
 const fn period(default: SimDuration) -> ParamKind {
-    ParamKind::Duration { min: MS, max: Options::NONE.gc_grace.0, default: default.0 }
+    ParamKind::Duration { min: MS, max: GC_GRACE.0, default: default.0 }
 }
 
 /// A duration that is off by default.
@@ -37,8 +40,7 @@ params! {
         flaws: Flaws = Flaws::of(settings),
     }
 
-    // Parameters without a type are read into `Options`.
-    preset = Preset::PARAM, "Whose rules the store follows. Each preset has its own parameters.";
+    preset: Preset = Preset::PARAM, "Whose rules the store follows. Each preset has its own parameters.";
     n: u8 = replicas(3), "N: how many servers store each key (§4.3); as Cassandra, in each region.";
     r: u8 = replicas(2),
         "R: how many of them must answer a read, unless the operation overrides it (§4.5).";
@@ -75,26 +77,35 @@ params! {
         "How often each server compares Merkle trees with one peer.";
     client_timeout: SimDuration = duration(1_000 * MS),
         "How long a client waits before it times out, leaving the outcome of its request unknown.";
-    gc_grace = period(Options::NONE.gc_grace),
+    gc_grace: SimDuration = period(GC_GRACE),
         "How long a tombstone is kept. A replica that has missed the delete must be repaired within this time.";
-    read_level = Level::PARAM, "Which replicas must answer a read. A document can set this for a client under rollouts.";
-    write_level = Level::PARAM, "Which replicas must acknowledge a write; it is sent to all. A document can set this for a client under rollouts.";
-    speculative_retry = duration(Options::NONE.speculative_retry.0),
+    read_level: Level = Level::PARAM, "Which replicas must answer a read. A document can set this for a client under rollouts.";
+    write_level: Level = Level::PARAM, "Which replicas must acknowledge a write; it is sent to all. A document can set this for a client under rollouts.";
+    speculative_retry: SimDuration = duration(150 * MS),
         "How long a read waits for the replicas that its level needs before it asks one more.";
-    hint_window = period(Options::NONE.hint_window), "For how long a coordinator stores hints for a replica, once it has found it down.";
-    region_n = count(0, MOST_REPLICAS as u64, 0),
+    hint_window: SimDuration = period(HINT_WINDOW), "For how long a coordinator stores hints for a replica, once it has found it down.";
+    region_n: u8 = count(0, MOST_REPLICAS as u64, 0),
         "Under rollouts: the number of replicas in the regions of these servers; 0 stands for n.";
-    skip_dead_coordinator = switch(false),
+    skip_dead_coordinator: bool = switch(false),
         "Whether a client turns to another server of its region when its coordinator has crashed or is silent, as Cassandra's drivers do.";
-    client_timestamps = switch(false),
+    client_timestamps: bool = switch(false),
         "Whether a write gets its timestamp from the client's clock, as with Cassandra's drivers, instead of the coordinator's.";
-    read_timeout = delay(), "How long a coordinator waits for the replies to a read; 0 stands for request_timeout.";
-    down_after = delay(),
+    read_timeout: SimDuration = delay(), "How long a coordinator waits for the replies to a read; 0 stands for request_timeout.";
+    down_after: SimDuration = delay(),
         "How long a replica must be silent before a coordinator takes it for down. With 0, one timeout is enough.";
-    relay_writes = switch(false),
+    relay_writes: bool = switch(false),
         "Whether a coordinator sends a write to one random replica of each other region, which passes it on.";
-    round_robin = switch(false),
+    round_robin: bool = switch(false),
         "Whether a client takes the running servers of its region in turn, and tries the next one once if a request is unavailable.";
+}
+
+choices! {
+    /// Whose rules the store follows.
+    pub enum Preset {
+        Dynamo = "dynamo", "As the Dynamo paper: R and W are numbers, and the ring knows no regions.";
+        Cassandra = "cassandra",
+            "As Cassandra: N replicas in each region, levels by name, timestamps, hints at the coordinator, and read repair before the answer.";
+    }
 }
 
 choices! {
@@ -140,11 +151,30 @@ impl Config {
         if config.members == 0 {
             config.members = topology.servers;
         }
-        let is_cassandra = Options::new(settings).is_cassandra();
-        if is_cassandra {
-            config = config.as_cassandra();
+        let config = if config.is_cassandra() { config.as_cassandra() } else { config.as_dynamo() };
+        config.check(topology).map(|()| config)
+    }
+
+    pub(super) fn is_cassandra(&self) -> bool {
+        self.preset == Preset::Cassandra
+    }
+
+    /// The time that a read may take, if it is not that of a write.
+    pub(super) fn own_read_timeout(&self) -> Option<SimDuration> {
+        Some(self.read_timeout).filter(|time| time.0 > 0)
+    }
+
+    /// Switches off what only Cassandra and its drivers do.
+    fn as_dynamo(&self) -> Self {
+        Self {
+            skip_dead_coordinator: false,
+            client_timestamps: false,
+            read_timeout: SimDuration::ZERO,
+            down_after: SimDuration::ZERO,
+            relay_writes: false,
+            round_robin: false,
+            ..*self
         }
-        config.check(topology, is_cassandra).map(|()| config)
     }
 
     /// Fixes the parameters about which Cassandra leaves no choice. Levels take the place of R and W.
@@ -160,7 +190,7 @@ impl Config {
         }
     }
 
-    fn check(&self, topology: Topology, is_cassandra: bool) -> Result<(), BadSetting> {
+    fn check(&self, topology: Topology) -> Result<(), BadSetting> {
         let refuse = |sentence: String| Err(BadSetting::Combination(sentence));
         let Self { n, r, w, members, .. } = *self;
         if topology.servers > MOST_SERVERS {
@@ -172,7 +202,7 @@ impl Config {
             ));
         }
         // Cassandra accepts this, and its levels then count replicas that do not exist.
-        if u16::from(n) > members && !is_cassandra {
+        if u16::from(n) > members && !self.is_cassandra() {
             return refuse(say!(
                 "n ({n}) must not exceed the {members} servers that own the ring",
                 n,

@@ -8,10 +8,9 @@ use super::coordination::{Coordination, Task};
 use super::demand::Demand;
 use super::disk::Write;
 use super::job::Job;
-use super::message::{Action, Answer, Message, Outcome, ReplicaWrite, Request, Ticket};
+use super::message::{Action, Answer, Manner, Message, Outcome, ReplicaWrite, Request, Ticket};
 use super::object::{Object, Reconciliation, Stored};
 use super::replies::count_answer;
-use super::rpc::Manner;
 use super::rules;
 use super::server::Context;
 use super::server::Server;
@@ -75,7 +74,7 @@ impl Server {
         if !self.is_member() {
             ctx.note(Note::new(rules::NOT_ON_RING, [me]));
             // A driver could not connect to it. Silence makes the client turn to another server.
-            if !ctx.config.options.skip_dead_coordinator {
+            if !ctx.config.skip_dead_coordinator {
                 refuse(client, request, ctx);
             }
             return;
@@ -194,13 +193,13 @@ impl Server {
             }
             Task::Write(object, _) => {
                 let write = ReplicaWrite { op, key, object: object.clone(), hint };
-                ctx.send(target, Message::Write(write).into());
+                ctx.send(target, Message::Write(write));
             }
             Task::Read { .. } if target == ctx.me => {
                 let object = self.known(key, ctx);
                 count_answer(coordination, target, object, ctx);
             }
-            Task::Read { .. } => ctx.send(target, Message::Read(op, key).into()),
+            Task::Read { .. } => ctx.send(target, Message::Read(op, key)),
         }
     }
 }
@@ -209,7 +208,7 @@ impl Server {
 fn refuse(client: NodeId, request: &Request, ctx: &mut Context<'_>) {
     let answer = Message::Answer(Answer { ticket: request.ticket, result: Outcome::NotDone });
     match request.action {
-        Action::Get => ctx.send(client, answer.into()),
-        Action::Put(_) => ctx.send_after_sync(client, answer.into()),
+        Action::Get => ctx.send(client, answer),
+        Action::Put(_) => ctx.send_after_sync(client, answer),
     }
 }

@@ -20,14 +20,13 @@ use super::about::{self, ABOUT, AS_CASSANDRA, WITH_SIBLINGS, WITH_TIMESTAMPS};
 use super::client::Client;
 use super::config::Config;
 use super::disk::Kept;
+use super::message::Message;
 use super::object::Reconciliation;
-use super::options::{Options, Parameters};
-use super::rpc::Rpc;
 use super::server::Server;
-use super::{DeployedQuorums, order_ends, questions, views};
+use super::{QuorumReplication, order_ends, questions, views};
 use crate::quorum::ServerSet;
 
-impl Describe for DeployedQuorums {
+impl Describe for QuorumReplication {
     fn about() -> &'static About {
         &ABOUT
     }
@@ -40,22 +39,22 @@ impl Describe for DeployedQuorums {
         None
     }
 
-    fn configure(settings: &Settings, topology: Topology) -> Result<Parameters, BadSetting> {
-        Ok(Parameters { released: Config::new(settings, topology)?, options: Options::new(settings) })
+    fn configure(settings: &Settings, topology: Topology) -> Result<Config, BadSetting> {
+        Config::new(settings, topology)
     }
 
     fn server(
-        config: &Parameters,
+        config: &Config,
         id: NodeId,
         server: Option<&Server>,
         disk: Images<'_, Self>,
         _window: Window,
     ) -> NodeView {
-        views::server::view(config, &config.options, id, server, disk.live)
+        views::server::view(config, id, server, disk.live)
     }
 
     fn server_facts(
-        config: &Parameters,
+        config: &Config,
         _id: NodeId,
         server: Option<&Server>,
         disk: &Kept,
@@ -82,45 +81,45 @@ impl Describe for DeployedQuorums {
         }
     }
 
-    fn role(_config: &Parameters, server: Option<&Server>) -> u16 {
+    fn role(_config: &Config, server: Option<&Server>) -> u16 {
         views::server::role(server)
     }
 
-    fn client(config: &Parameters, _id: NodeId, client: &Client) -> NodeView {
-        views::client::view(&config.options, client)
+    fn client(config: &Config, _id: NodeId, client: &Client) -> NodeView {
+        views::client::view(config, client)
     }
 
-    fn message(message: &Rpc) -> MessageView {
+    fn message(message: &Message) -> MessageView {
         views::message::view(message)
     }
 
-    fn message_label(_: &Self::Config, message: &Rpc) -> MessageLabel {
+    fn message_label(_: &Self::Config, message: &Message) -> MessageLabel {
         views::message::label(message)
     }
 
-    fn message_content(_config: &Parameters, message: &Rpc) -> Option<String> {
+    fn message_content(_config: &Config, message: &Message) -> Option<String> {
         views::message::content(message)
     }
 
-    fn message_timestamp(config: &Parameters, message: &Rpc) -> Option<LocalTime> {
+    fn message_timestamp(config: &Config, message: &Message) -> Option<LocalTime> {
         views::message::timestamp(message).filter(|_| config.reconciliation == Reconciliation::LastWriterWins)
     }
 
-    fn about_of(config: &Parameters) -> &'static About {
+    fn about_of(config: &Config) -> &'static About {
         match config.reconciliation {
-            _ if config.options.is_cassandra() => &AS_CASSANDRA,
+            _ if config.is_cassandra() => &AS_CASSANDRA,
             Reconciliation::LastWriterWins => &WITH_TIMESTAMPS,
             _ => &WITH_SIBLINGS,
         }
     }
 
-    fn facts(config: &Parameters, _about: &About) -> Facts {
+    fn facts(config: &Config, _about: &About) -> Facts {
         let has_timestamps = config.reconciliation == Reconciliation::LastWriterWins;
-        let has_deletes = config.options.is_cassandra() || has_timestamps;
+        let has_deletes = config.is_cassandra() || has_timestamps;
         about::facts().with_deletes(has_deletes).with_sequences(super::sequences::facts(config))
     }
 
-    fn side(config: &Parameters, _topology: Topology, side: &BTreeSet<NodeId>) -> SideView {
+    fn side(config: &Config, _topology: Topology, side: &BTreeSet<NodeId>) -> SideView {
         views::cluster::side_by_counts(config, ServerSet::first(config.members), side).into()
     }
 

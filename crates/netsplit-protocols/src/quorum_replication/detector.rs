@@ -34,7 +34,7 @@ impl Server {
     /// For how long a server has been silent, now that a request to it has `waited` in vain. Without gossip, silence
     /// counts only from the first request that got no reply.
     fn silence(&mut self, silent: NodeId, waited: SimDuration, ctx: &Context<'_>) -> SimDuration {
-        if ctx.config.options.down_after.0 == 0 {
+        if ctx.config.down_after.0 == 0 {
             return waited;
         }
         let asked_at = LocalTime(ctx.now().0.saturating_sub_unsigned(waited.0));
@@ -43,14 +43,14 @@ impl Server {
 
     fn suspect(&mut self, silent: NodeId, waited: SimDuration, ctx: &mut Context<'_>) {
         let waited = self.silence(silent, waited, ctx);
-        if self.suspected.contains(silent) || waited < ctx.config.options.down_after {
+        if self.suspected.contains(silent) || waited < ctx.config.down_after {
             return;
         }
         if self.suspected.is_empty() {
             ctx.set_timer(timer::PROBE, ctx.config.probe_interval);
         }
         self.suspected.insert(silent);
-        if ctx.config.options.is_cassandra() {
+        if ctx.config.is_cassandra() {
             self.down_since.insert(silent, ctx.now());
         }
         ctx.note(Note::new(rules::SUSPECT, [node(ctx.me), waited.0, node(silent)]));
@@ -72,7 +72,7 @@ impl Server {
     /// Probes all suspected servers.
     pub(super) fn probe(&mut self, ctx: &mut Context<'_>) {
         ctx.note(Note::new(rules::PROBE, [node(ctx.me), u64::from(self.suspected.count())]));
-        self.suspected.iter().for_each(|id| ctx.send(id, Message::Ping.into()));
+        self.suspected.iter().for_each(|id| ctx.send(id, Message::Ping));
         if !self.suspected.is_empty() {
             ctx.set_timer(timer::PROBE, ctx.config.probe_interval);
         }
@@ -89,7 +89,7 @@ impl Server {
         for mut coordination in due {
             let waited = ctx.now().since(coordination.began);
             let (replica_timeout, request_timeout) = coordination.timeouts(ctx);
-            if waited >= ctx.config.options.speculative_retry && waited < request_timeout {
+            if waited >= ctx.config.speculative_retry && waited < request_timeout {
                 self.speculate(&mut coordination, ctx);
             }
             if !coordination.widened && waited >= replica_timeout {

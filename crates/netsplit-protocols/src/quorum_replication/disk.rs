@@ -11,10 +11,10 @@ use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::protocol;
 
+use super::config::Config;
 use super::membership::Membership;
 use super::message::Ticket;
 use super::object::Object;
-use super::options::Options;
 use super::store::Store;
 
 /// Objects held for unreachable home replicas, by home replica and key (§4.6).
@@ -76,9 +76,9 @@ impl protocol::Disk for Kept {
 
 impl Kept {
     /// What counts as this server's copy of a key. A stand-in's hints do; in Cassandra, a coordinator's do not.
-    pub(super) fn readable(&self, key: u32, options: &Options) -> impl Iterator<Item = &Object> + use<'_> {
+    pub(super) fn readable(&self, key: u32, config: &Config) -> impl Iterator<Item = &Object> + use<'_> {
         let most =
-            if options.is_cassandra() { usize::from(self.store.find(key).is_some()) } else { usize::MAX };
+            if config.is_cassandra() { usize::from(self.store.find(key).is_some()) } else { usize::MAX };
         self.known(key).take(most)
     }
 

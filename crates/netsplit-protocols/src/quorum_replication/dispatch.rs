@@ -4,16 +4,15 @@ use netsplit_sim::id::{NodeId, OrderName, TimerName};
 use netsplit_sim::note::{Note, node};
 use netsplit_sim::protocol;
 
-use super::DeployedQuorums;
+use super::QuorumReplication;
 use super::about::{order, timer};
 use super::disk::{Kept, Write};
 use super::message::Message;
-use super::rpc::{Extra, Manner, Rpc};
 use super::rules;
 use super::server::Context;
 use super::server::Server;
 
-impl protocol::Server<DeployedQuorums> for Server {
+impl protocol::Server<QuorumReplication> for Server {
     fn boot(ctx: &mut Context<'_>) -> Self {
         let mut server = Self::reborn(ctx);
         let kept = server.kept(ctx);
@@ -29,19 +28,10 @@ impl protocol::Server<DeployedQuorums> for Server {
         server
     }
 
-    fn on_message(&mut self, from: NodeId, message: Rpc, ctx: &mut Context<'_>) {
+    fn on_message(&mut self, from: NodeId, message: Message, ctx: &mut Context<'_>) {
         self.trail.begin();
         self.hear_from(from, ctx);
-        match message {
-            Rpc::Basic(message) => self.on_basic(from, message, ctx),
-            Rpc::Extra(Extra::Request(request, manner)) => self.on_request(from, request, manner, ctx),
-            Rpc::Extra(Extra::Repair(write)) => self.on_write(from, write, ctx),
-            Rpc::Extra(Extra::Relay { write, coordinator, others }) => {
-                self.on_relay(&write, coordinator, others, ctx);
-            }
-            Rpc::Extra(Extra::Poll(barrier)) => self.on_poll(from, barrier, ctx),
-            Rpc::Extra(Extra::Ready(barrier)) => self.on_ready(from, &barrier, ctx),
-        }
+        self.receive(from, message, ctx);
     }
 
     fn on_timer(&mut self, timer: TimerName, ctx: &mut Context<'_>) {
@@ -80,21 +70,24 @@ impl protocol::Server<DeployedQuorums> for Server {
 }
 
 impl Server {
-    fn on_basic(&mut self, from: NodeId, message: Message, ctx: &mut Context<'_>) {
+    fn receive(&mut self, from: NodeId, message: Message, ctx: &mut Context<'_>) {
         match message {
-            Message::Write(write) => self.on_write(from, write, ctx),
+            Message::Write(write) | Message::BlockingRepair(write) => self.on_write(from, write, ctx),
             Message::Ack(op) => self.on_ack(from, op, ctx),
             Message::Read(op, key) => self.on_read(from, op, key, ctx),
             Message::Reply(op, object) => self.on_reply(from, op, object, ctx),
-            Message::Request(request) => self.on_request(from, request, Manner::default(), ctx),
+            Message::Request(request, manner) => self.on_request(from, request, manner, ctx),
             Message::Repair(key, object) => self.on_repair(from, key, &object, ctx),
             Message::Handoff(batch) => self.on_handoff(from, batch, ctx),
             Message::HandoffAck(batch) => self.on_handoff_ack(from, &batch, ctx),
-            Message::Ping => ctx.send(from, Message::Pong.into()),
+            Message::Ping => ctx.send(from, Message::Pong),
             Message::Gossip(membership) => self.on_gossip(from, &membership, ctx),
             Message::GossipAck(membership) => self.on_gossip_ack(from, &membership, ctx),
             Message::Tree(tree) => self.on_tree(from, &tree, ctx),
             Message::Exchange(exchange) => self.on_exchange(from, &exchange, ctx),
+            Message::Relay { write, coordinator, others } => self.on_relay(&write, coordinator, others, ctx),
+            Message::Poll(barrier) => self.on_poll(from, barrier, ctx),
+            Message::Ready(barrier) => self.on_ready(from, &barrier, ctx),
             // A pong only shows that its sender is up. Servers never send client requests.
             Message::Pong | Message::Answer(_) => {}
         }

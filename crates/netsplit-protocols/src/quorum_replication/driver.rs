@@ -10,7 +10,7 @@ use super::rules;
 
 /// The server to send a request to. A query plan has only servers that are not known to be down.
 pub(super) fn coordinator(wanted: NodeId, ctx: &mut Context<'_>) -> Option<NodeId> {
-    if !ctx.config.options.skip_dead_coordinator || !ctx.refuses_connections(wanted) {
+    if !ctx.config.skip_dead_coordinator || !ctx.refuses_connections(wanted) {
         return Some(wanted);
     }
     let next = next_in_plan(wanted, ctx);
@@ -41,7 +41,7 @@ pub(super) fn next_in_plan(after: NodeId, ctx: &Context<'_>) -> Option<NodeId> {
 impl Client {
     /// Leaves a coordinator that has stayed silent although its connection is open.
     pub(super) fn leave(&mut self, silent: NodeId, ctx: &Context<'_>) {
-        if ctx.config.options.skip_dead_coordinator && !ctx.refuses_connections(silent) {
+        if ctx.config.skip_dead_coordinator && !ctx.refuses_connections(silent) {
             self.home = next_in_plan(silent, ctx).unwrap_or(self.home);
         }
     }

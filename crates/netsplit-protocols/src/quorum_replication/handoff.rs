@@ -70,7 +70,7 @@ impl Server {
 
     /// The home replica has the objects, so the local copies can be discarded unless they have been updated since.
     pub(super) fn on_handoff_ack(&mut self, from: NodeId, batch: &Batch, ctx: &mut Context<'_>) {
-        if batch.moved && ctx.config.options.is_cassandra() {
+        if batch.moved && ctx.config.is_cassandra() {
             return self.on_streamed(from, batch, ctx);
         }
         let mut forgotten = 0;
@@ -127,6 +127,6 @@ fn send_parcels(parcels: Parcels, moved: bool, ctx: &mut Context<'_>) {
         items.truncate(BATCH);
         let rule = if moved { rules::MOVE } else { rules::HANDOFF };
         ctx.note(Note::new(rule, [node(ctx.me), node(home), items.len() as u64]));
-        ctx.send(home, Message::Handoff(Batch { moved, items: Rc::new(items) }).into());
+        ctx.send(home, Message::Handoff(Batch { moved, items: Rc::new(items) }));
     }
 }

@@ -29,7 +29,7 @@ impl Server {
             if self
                 .down_since
                 .get(&home)
-                .is_some_and(|since| ctx.now().since(*since) > ctx.config.options.hint_window)
+                .is_some_and(|since| ctx.now().since(*since) > ctx.config.hint_window)
             {
                 ctx.note(Note::new(rules::HINT_WINDOW_OVER, [node(ctx.me), node(home)]));
             } else {

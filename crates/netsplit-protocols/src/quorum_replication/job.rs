@@ -46,7 +46,7 @@ impl Job {
 
     /// How long it waits for each replica, and how long in total.
     pub(super) fn timeouts(&self, ctx: &Context<'_>) -> (SimDuration, SimDuration) {
-        match (&self.task, ctx.config.options.read_timeout) {
+        match (&self.task, ctx.config.own_read_timeout()) {
             (Task::Read { .. }, Some(timeout)) => (timeout, timeout),
             _ => (ctx.config.replica_timeout, ctx.config.request_timeout),
         }

@@ -89,7 +89,7 @@ fn deadline(job: &Job, ctx: &Context<'_>) -> Deadline {
     let (of_replica, of_request) = job.timeouts(ctx);
     let mut limit = if job.widened { of_request } else { of_replica };
     if job.demand.as_ref().is_some_and(|demand| demand.may_speculate) {
-        limit = limit.min(ctx.config.options.speculative_retry);
+        limit = limit.min(ctx.config.speculative_retry);
     }
     Deadline { limit, began: job.began, number: job.op.number }
 }

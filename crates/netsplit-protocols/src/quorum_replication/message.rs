@@ -2,18 +2,22 @@
 
 use std::rc::Rc;
 
-use netsplit_sim::encode::Encode;
+use netsplit_sim::clock::LocalTime;
+use netsplit_sim::encode::{Encode, Encoder};
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::{NodeId, ProcessId};
 use netsplit_sim::protocol;
 
+use super::level::Level;
 use super::membership::Membership;
 use super::object::Object;
+use super::transition::Barrier;
 use crate::kit::tables::messages;
+use crate::quorum::ServerSet;
 use crate::version_vector::VersionVector;
 
 /// A message.
-#[derive(Clone, Debug, Footprint, Encode)]
+#[derive(Clone, Debug, Footprint)]
 pub enum Message {
     /// A coordinator asks a replica to store an object.
     Write(ReplicaWrite),
@@ -24,7 +28,7 @@ pub enum Message {
     /// A replica's versions of the key.
     Reply(OpId, Object),
     /// A client request, which any server can handle.
-    Request(Request),
+    Request(Request, Manner),
     /// The response to a client request.
     Answer(Answer),
     /// A coordinator brings a stale replica up to date (§5).
@@ -45,6 +49,21 @@ pub enum Message {
     Tree(Tree),
     /// The objects in the ranges where the trees differ (§4.7).
     Exchange(Exchange),
+    /// A read repair that is acknowledged like a write.
+    BlockingRepair(ReplicaWrite),
+    /// The server that drives a ring change asks whether another is ready for the next step.
+    Poll(Barrier),
+    /// The reply to a poll.
+    Ready(Barrier),
+    /// A write from another region.
+    Relay {
+        /// The write.
+        write: ReplicaWrite,
+        /// The server that gets the acknowledgements.
+        coordinator: NodeId,
+        /// The replicas to which the receiver passes the write on.
+        others: ServerSet,
+    },
 }
 
 /// Identifies an operation at its coordinator.
@@ -91,6 +110,17 @@ pub struct Request {
     pub replicas: Option<u8>,
     /// The versions of the key that the client has read.
     pub context: VersionVector,
+}
+
+/// What Cassandra's requests have besides those of the Dynamo paper.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Encode, Footprint)]
+pub struct Manner {
+    pub(super) level: Option<Level>,
+    /// Whether the write is a delete, whose number means nothing.
+    pub(super) deletes: bool,
+    /// The client's timestamp for a write.
+    #[encode(unless_default)]
+    pub(super) timestamp: Option<LocalTime>,
 }
 
 /// The action that a client requests.
@@ -152,13 +182,13 @@ pub struct Exchange {
 }
 
 messages! { Message;
-    WRITE: Message::Write(_) => "write", "write", 'W', Lead;
+    WRITE: Message::Write(_) | Message::Relay { .. } => "write", "write", 'W', Lead;
     ACK: Message::Ack(_) => "write ack", "ack", 'A', Assent;
     READ: Message::Read(..) => "read", "read", 'R', Contend;
     REPLY: Message::Reply(..) => "read reply", "reply", 'S', Assent;
-    REQUEST: Message::Request(_) => "client request", "request", 'q', Client;
+    REQUEST: Message::Request(..) => "client request", "request", 'q', Client;
     ANSWER: Message::Answer(_) => "client reply", "answer", '↵', Client;
-    REPAIR: Message::Repair(..) => "read repair", "repair", 'P', Lead;
+    REPAIR: Message::Repair(..) | Message::BlockingRepair(_) => "read repair", "repair", 'P', Lead;
     HANDOFF: Message::Handoff(_) => "handoff", "handoff", 'H', Info;
     HANDOFF_ACK: Message::HandoffAck(_) => "handoff ack", "taken", 'h', Assent;
     PING: Message::Ping => "ping", "ping", '?', Plain;
@@ -167,13 +197,12 @@ messages! { Message;
     GOSSIP_ACK: Message::GossipAck(_) => "ring ack", "known", 'g', Assent;
     TREE: Message::Tree(_) => "Merkle tree", "tree", 'M', Info;
     EXCHANGE: Message::Exchange(_) => "exchange", "exchange", 'X', Info;
-    // The kinds of `Rpc`.
-    POLL => "ring change", "ready?", 'C', Info;
-    READY => "ring change ack", "ready", 'c', Assent;
+    POLL: Message::Poll(_) => "ring change", "ready?", 'C', Info;
+    READY: Message::Ready(_) => "ring change ack", "ready", 'c', Assent;
 }
 
 /// Size in bytes of a message header (addresses, lengths and so on).
-pub(super) const HEADER: u32 = 40;
+const HEADER: u32 = 40;
 
 /// 24 bytes per version, plus 12 for each entry of its vector.
 fn object_size(object: &Object) -> u32 {
@@ -194,13 +223,15 @@ impl protocol::Message for Message {
                 Self::Ack(_) => 8,
                 Self::Read(..) => 12,
                 Self::Reply(_, object) => 8 + object_size(object),
-                Self::Request(request) => 24 + 12 * request.context.entries().len() as u32,
+                Self::Request(_, manner) if *manner != Manner::default() => 24,
+                Self::Request(request, _) => 24 + 12 * request.context.entries().len() as u32,
                 Self::Answer(answer) => 8 + answer.result.size(),
                 Self::Repair(_, object) => 4 + object_size(object),
                 Self::Handoff(batch) => items_size(&batch.items),
                 Self::HandoffAck(batch) => 4 * batch.items.len() as u32,
                 Self::Ping | Self::Pong => 0,
-                Self::Gossip(_) | Self::GossipAck(_) => 64,
+                Self::BlockingRepair(_) | Self::Relay { .. } => 40,
+                Self::Gossip(_) | Self::GossipAck(_) | Self::Poll(_) | Self::Ready(_) => 64,
                 Self::Tree(tree) => 1 + 12 * tree.nodes.len() as u32,
                 Self::Exchange(exchange) => 4 * exchange.leaves.len() as u32 + items_size(&exchange.items),
             }
@@ -208,6 +239,35 @@ impl protocol::Message for Message {
 
     fn kind(&self) -> u8 {
         kind_of(self)
+    }
+}
+
+/// The digests of stored links depend on these bytes, so no arm may change. A new message starts with its kind.
+impl Encode for Message {
+    fn encode(&self, out: &mut Encoder) {
+        let kind = kind_of(self);
+        let escape = |tag: u8| (u8::MAX, tag);
+        match self {
+            Self::Write(write) => (kind, write).encode(out),
+            Self::Ack(op) => (kind, op).encode(out),
+            Self::Read(op, key) => (kind, op, key).encode(out),
+            Self::Reply(op, object) => (kind, op, object).encode(out),
+            Self::Request(request, manner) if *manner == Manner::default() => (kind, request).encode(out),
+            Self::Answer(answer) => (kind, answer).encode(out),
+            Self::Repair(key, object) => (kind, key, object).encode(out),
+            Self::Handoff(batch) | Self::HandoffAck(batch) => (kind, batch).encode(out),
+            Self::Ping | Self::Pong => kind.encode(out),
+            Self::Gossip(ring) | Self::GossipAck(ring) => (kind, ring).encode(out),
+            Self::Tree(tree) => (kind, tree).encode(out),
+            Self::Exchange(exchange) => (kind, exchange).encode(out),
+            Self::Request(request, manner) => (escape(0), request, manner).encode(out),
+            Self::BlockingRepair(write) => (escape(1), write).encode(out),
+            Self::Poll(barrier) => (escape(2), barrier).encode(out),
+            Self::Ready(barrier) => (escape(3), barrier).encode(out),
+            Self::Relay { write, coordinator, others } => {
+                (escape(4), write, (coordinator, others)).encode(out)
+            }
+        }
     }
 }
 

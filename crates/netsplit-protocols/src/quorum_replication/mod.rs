@@ -55,7 +55,6 @@ mod membership;
 mod merkle;
 mod message;
 mod object;
-mod options;
 mod order_ends;
 mod orders;
 mod placement;
@@ -67,7 +66,6 @@ mod replica;
 mod replies;
 mod ring;
 mod ring_change;
-mod rpc;
 mod rules;
 mod sequences;
 mod server;
@@ -85,9 +83,6 @@ use netsplit_sim::protocol::Protocol;
 
 use crate::kit::boots::boots;
 
-pub use crate::compat::quorum_replication::QuorumReplication;
-pub(crate) use about::WITH_SIBLINGS;
-pub(crate) use client::refuse;
 pub use client::{Client, Pending};
 pub use config::{Config, Flaws, Propagation, Quorum};
 pub use coordination::{Coordination, Task};
@@ -97,26 +92,22 @@ pub use message::{
     Action, Answer, Batch, Exchange, Message, OpId, Outcome, ReplicaWrite, Request, Ticket, Tree,
 };
 pub use object::{Object, Reconciliation, Stored};
-pub(crate) use options::{Options, Parameters};
+pub use placement::replication_factors;
 pub use properties::QuorumProperties;
 pub use ring::{Homes, Position, Ring, Token};
-pub(crate) use rpc::Rpc;
 pub use server::Server;
 pub use store::Store;
-#[doc(hidden)]
-pub use {placement::replication_factors, properties::DeployedProperties};
 
-/// The protocol that [`boot`] runs.
-#[doc(hidden)]
+/// The protocol, which [`boot`] starts.
 #[derive(Clone, Copy, Debug)]
-pub enum DeployedQuorums {}
+pub enum QuorumReplication {}
 
-impl Protocol for DeployedQuorums {
-    type Config = Parameters;
-    type Message = Rpc;
+impl Protocol for QuorumReplication {
+    type Config = Config;
+    type Message = Message;
     type Disk = Kept;
     type Server = Server;
     type Client = Client;
 }
 
-boots!(DeployedQuorums, watched by DeployedProperties);
+boots!(QuorumReplication, watched by QuorumProperties);

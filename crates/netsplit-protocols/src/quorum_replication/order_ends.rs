@@ -3,13 +3,13 @@
 use netsplit_sim::order::{GivenOrder, OrderState};
 use netsplit_sim::world::World;
 
-use super::DeployedQuorums;
+use super::QuorumReplication;
 use super::about::order;
 use super::membership::Phase;
 use super::server::Server;
 use super::views::server::kept;
 
-pub(super) fn follow(world: &World<DeployedQuorums>, given: &GivenOrder) -> OrderState {
+pub(super) fn follow(world: &World<QuorumReplication>, given: &GivenOrder) -> OrderState {
     match (given.name, given.state, world.server(given.server)) {
         (order::CLEAN_UP, ..) => OrderState::Done,
         (order::REPAIR, _, None) => OrderState::GivenUp(None),
@@ -29,7 +29,7 @@ pub(super) fn follow(world: &World<DeployedQuorums>, given: &GivenOrder) -> Orde
 
 /// Nobody acknowledges a repair. It is done once the homes of each of its server's keys have agreed. Under load they
 /// never agree on all keys at once, so the keys are ticked off in order; `next` is the first that is left.
-fn repair(world: &World<DeployedQuorums>, server: &Server, next: u32) -> OrderState {
+fn repair(world: &World<QuorumReplication>, server: &Server, next: u32) -> OrderState {
     let config = world.config();
     let store = |id| &world.server(id).map_or(world.disk(id), |it| kept(config, it, world.disk(id))).store;
     let differs = |key: &u32| {
@@ -43,7 +43,7 @@ fn repair(world: &World<DeployedQuorums>, server: &Server, next: u32) -> OrderSt
 }
 
 /// The latest status on any disk decides, since gossip spreads that one. The order made change number `changes`.
-fn ring_change(world: &World<DeployedQuorums>, given: &GivenOrder, changes: u64) -> OrderState {
+fn ring_change(world: &World<QuorumReplication>, given: &GivenOrder, changes: u64) -> OrderState {
     let durable = world.topology().servers().map(|id| world.durable(id).membership.status(given.subject));
     match durable.max().filter(|status| u64::from(status.entry.changes) >= changes) {
         Some(status) if status.phase != Phase::Settled => given.state,

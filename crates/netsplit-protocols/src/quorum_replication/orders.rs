@@ -76,7 +76,7 @@ impl Server {
         for id in std::mem::take(&mut self.removing).iter() {
             let Status { entry, phase, .. } = membership.status(id);
             let (member, phase) = match phase {
-                _ if entry.member && ctx.config.options.is_cassandra() => (true, Phase::Streaming),
+                _ if entry.member && ctx.config.is_cassandra() => (true, Phase::Streaming),
                 Phase::Switching => (false, Phase::Switching),
                 Phase::Settled | Phase::Streaming => (false, Phase::Settled),
             };

@@ -8,9 +8,8 @@ use netsplit_sim::id::{NodeId, Topology};
 use netsplit_sim::limits;
 use netsplit_sim::world::World;
 
-use super::DeployedQuorums;
+use super::QuorumReplication;
 use super::config::Config;
-use super::options::Options;
 use crate::quorum::ServerSet;
 
 /// The servers and the replication factor of each region. A run without regions has one.
@@ -21,19 +20,15 @@ pub(super) struct Placement {
 }
 
 impl Placement {
-    /// `options` are those of each server, in order. As in Cassandra, levels count replicas that a small region
+    /// `own` has the configuration of each server, in order. As in Cassandra, levels count replicas that a small region
     /// has no servers for. A region without initial members has none.
-    pub(super) fn new<'a>(
-        config: &Config,
-        regions: &Regions,
-        options: impl Iterator<Item = &'a Options>,
-    ) -> Self {
+    pub(super) fn new<'a>(config: &Config, regions: &Regions, own: impl Iterator<Item = &'a Config>) -> Self {
         let count = regions.0.len().clamp(1, limits::REGIONS);
         let (mut servers, mut factors) = (vec![ServerSet::default(); count], vec![0; count]);
-        for (id, options) in (0..).map(NodeId::server).zip(options) {
+        for (id, own) in (0..).map(NodeId::server).zip(own) {
             let region = regions.of(id).min(count - 1);
             servers[region].insert(id);
-            factors[region] = options.region_n.max(factors[region]);
+            factors[region] = own.region_n.max(factors[region]);
         }
         for (factor, servers) in factors.iter_mut().zip(&servers) {
             if servers.intersection(ServerSet::first(config.members)).is_empty() {
@@ -45,9 +40,9 @@ impl Placement {
         Self { servers, factors }
     }
 
-    pub(super) fn of(world: &World<DeployedQuorums>) -> Self {
-        let options = world.topology().servers().map(|id| &world.config_of(id).options);
-        Self::new(world.config(), world.regions(), options)
+    pub(super) fn of(world: &World<QuorumReplication>) -> Self {
+        let own = world.topology().servers().map(|id| world.config_of(id));
+        Self::new(world.config(), world.regions(), own)
     }
 
     pub(super) fn region_of(&self, id: NodeId) -> usize {
@@ -61,7 +56,7 @@ pub fn replication_factors(
     topology: Topology,
     regions: &Regions,
 ) -> Result<Vec<u8>, BadSetting> {
-    let configs = execution::configure::<DeployedQuorums>(settings, topology)?;
-    let options = topology.servers().map(|id| &configs.of(id).options);
-    Ok(Placement::new(configs.everybody(), regions, options).factors)
+    let configs = execution::configure::<QuorumReplication>(settings, topology)?;
+    let own = topology.servers().map(|id| configs.of(id));
+    Ok(Placement::new(configs.everybody(), regions, own).factors)
 }

@@ -12,12 +12,11 @@ use netsplit_sim::property::{CheckStatus, Properties};
 use netsplit_sim::world::World;
 use netsplit_words::word;
 
-use super::DeployedQuorums;
+use super::QuorumReplication;
 use super::about::property;
 use super::config::{Config, Quorum};
 use super::disk::{Hints, Kept};
 use super::object::{Object, Reconciliation, Stored, age, noted};
-use super::options::{Options, Parameters};
 use super::rules;
 use super::server::Server;
 use super::timestamp_properties::{KeyHistory, RING_CHANGED};
@@ -53,42 +52,10 @@ impl Footprint for ObservedServer {
     }
 }
 
-type Servers<'a> = &'a dyn Cluster<Config, Server, Kept>;
+type Servers<'a> = &'a dyn Cluster<QuorumReplication>;
 
-/// The same checks for [`DeployedQuorums`]. With a second implementation of the trait, callers of
-/// `QuorumProperties::new` could no longer leave the protocol to be inferred.
-#[derive(Clone, Debug, Footprint)]
-pub struct DeployedProperties(QuorumProperties);
-
-impl Properties<DeployedQuorums> for DeployedProperties {
-    fn new(_config: &Parameters, topology: Topology) -> Self {
-        Self(QuorumProperties::of_servers(topology))
-    }
-
-    fn after_step(
-        &mut self,
-        world: &World<DeployedQuorums>,
-        touched: Option<NodeId>,
-        found: &mut Vec<Violation>,
-    ) {
-        if let Some(id) = touched.filter(|id| !id.is_client()) {
-            self.0.check_with(
-                world,
-                &world.config().options,
-                |id| world.clock(id).read(world.now()),
-                id,
-                found,
-            );
-        }
-    }
-
-    fn check_status(&self, world: &World<DeployedQuorums>, property: u16) -> CheckStatus {
-        self.0.status(world.config(), &world.config().options, property)
-    }
-}
-
-impl QuorumProperties {
-    pub(crate) fn of_servers(topology: Topology) -> Self {
+impl Properties<QuorumReplication> for QuorumProperties {
+    fn new(_config: &Config, topology: Topology) -> Self {
         Self {
             servers: vec![ObservedServer::default(); usize::from(topology.servers)],
             keys: KeyHistory::default(),
@@ -96,10 +63,22 @@ impl QuorumProperties {
         }
     }
 
-    pub(crate) fn status(&self, config: &Config, options: &Options, property: u16) -> CheckStatus {
+    fn after_step(
+        &mut self,
+        world: &World<QuorumReplication>,
+        touched: Option<NodeId>,
+        found: &mut Vec<Violation>,
+    ) {
+        if let Some(id) = touched.filter(|id| !id.is_client()) {
+            self.check(world, |id| world.clock(id).read(world.now()), id, found);
+        }
+    }
+
+    fn check_status(&self, world: &World<QuorumReplication>, property: u16) -> CheckStatus {
+        let config = world.config();
         let applies = match property {
             property::HINTS_KEPT => {
-                config.quorum == Quorum::Sloppy || options.is_cassandra() && config.hinted_handoff
+                config.quorum == Quorum::Sloppy || config.is_cassandra() && config.hinted_handoff
             }
             property::SIBLINGS_CONCURRENT => config.reconciliation != Reconciliation::LastWriterWins,
             property::DELETES_STAY => self.keys.has_deletes(),
@@ -107,16 +86,13 @@ impl QuorumProperties {
         };
         if applies { self.findings.status(property) } else { CheckStatus::Inapplicable }
     }
+}
 
-    /// Checks a step of this server, in a store in which nothing expires.
-    pub(crate) fn check(&mut self, world: Servers<'_>, id: NodeId, found: &mut Vec<Violation>) {
-        self.check_with(world, &Options::NONE, |_| LocalTime(0), id, found);
-    }
-
-    fn check_with(
+impl QuorumProperties {
+    /// Checks a step of this server.
+    pub(crate) fn check(
         &mut self,
         world: Servers<'_>,
-        options: &Options,
         clock: impl Fn(NodeId) -> LocalTime,
         id: NodeId,
         found: &mut Vec<Violation>,
@@ -135,7 +111,7 @@ impl QuorumProperties {
             report.not_checked(property::HINTS_KEPT, UNSYNCED);
         } else if fresh {
             let is_owed = |((home, key), hint): &(&(NodeId, u32), &Object)| {
-                let is_expired = age(hint, clock(id).max(clock(*home))) >= options.gc_grace;
+                let is_expired = age(hint, clock(id).max(clock(*home))) >= world.config().gc_grace;
                 !is_expired
                     && !self.keys.is_purged(*key, hint)
                     && !server.membership().removed().contains(*home)
@@ -148,14 +124,13 @@ impl QuorumProperties {
             self.keys.forget_reads(id);
         }
         if fresh {
-            check_trail(world, options, &mut self.keys, id, server, &mut report);
+            check_trail(world, &mut self.keys, id, server, &mut report);
         }
     }
 }
 
 fn check_trail(
     world: Servers<'_>,
-    options: &Options,
     keys: &mut KeyHistory,
     id: NodeId,
     server: &Server,
@@ -171,7 +146,7 @@ fn check_trail(
     for acknowledged in
         server.trail.acknowledged.iter().filter(|write| !keys.is_purged(write.key, &write.object))
     {
-        check_stored(world, options, id, acknowledged, report);
+        check_stored(world, id, acknowledged, report);
     }
     let excuse = || {
         let has_lost_writes =
@@ -234,13 +209,7 @@ fn check_names(world: Servers<'_>, id: NodeId, key: u32, now: &Object, report: &
 
 /// §4.5: an acknowledged write is on as many disks as were counted, including those of stand-ins. After a
 /// ring change, two of the counted servers may have handed their copies to the same server.
-fn check_stored(
-    world: Servers<'_>,
-    options: &Options,
-    id: NodeId,
-    acknowledged: &Acknowledged,
-    report: &mut Report<'_>,
-) {
+fn check_stored(world: Servers<'_>, id: NodeId, acknowledged: &Acknowledged, report: &mut Report<'_>) {
     let rule = world.config().reconciliation;
     let Acknowledged { key, object, by } = acknowledged;
     if has_ring_changed(world) {
@@ -248,8 +217,9 @@ fn check_stored(
         return report.not_checked(property::ACKNOWLEDGED_STORED, reason);
     }
     report.tested(property::ACKNOWLEDGED_STORED);
-    let has =
-        |id: &NodeId| world.durable(*id).readable(*key, options).any(|known| rule.covers(known, object));
+    let has = |id: &NodeId| {
+        world.durable(*id).readable(*key, world.config()).any(|known| rule.covers(known, object))
+    };
     let count = world.topology().servers().filter(has).count() as u64;
     if count < u64::from(*by) {
         let note = Note::new(rules::ACKNOWLEDGED_MISSING, [node(id), u64::from(*key), count, u64::from(*by)]);

@@ -9,10 +9,10 @@ use netsplit_sim::sentence;
 use netsplit_sim::world::World;
 use netsplit_words::say;
 
-use super::DeployedQuorums;
+use super::QuorumReplication;
+use super::config::Config;
 use super::job::Job;
 use super::level::{Level, always_overlap, fit_apart};
-use super::options::Options;
 use super::placement::Placement;
 use super::views::cluster::replicas;
 use super::views::server::kept;
@@ -35,7 +35,7 @@ const MOST_KEYS: usize = 4;
 type Held = Vec<(NodeId, Vec<i64>)>;
 
 /// The questions that apply at the cursor.
-pub(super) fn questions(world: &World<DeployedQuorums>, run: &dyn Run, about: Subject) -> Vec<Question> {
+pub(super) fn questions(world: &World<QuorumReplication>, run: &dyn Run, about: Subject) -> Vec<Question> {
     let question = |number, label: String| vec![Question { ask: Ask { subject: about, number }, label }];
     match about {
         Subject::System => [
@@ -45,7 +45,7 @@ pub(super) fn questions(world: &World<DeployedQuorums>, run: &dyn Run, about: Su
                 say!("Why has the ring change not finished?"),
             ),
             (!differing(world).is_empty(), AGREE, say!("Why do the home servers hold different values?")),
-            (world.config().options.is_cassandra(), STALE, say!("Can a read be stale at these levels?")),
+            (world.config().is_cassandra(), STALE, say!("Can a read be stale at these levels?")),
         ]
         .into_iter()
         .filter(|(applies, ..)| *applies)
@@ -62,7 +62,7 @@ pub(super) fn questions(world: &World<DeployedQuorums>, run: &dyn Run, about: Su
 }
 
 /// Answers a question at the cursor.
-pub(super) fn answer(world: &World<DeployedQuorums>, run: &dyn Run, ask: Ask) -> Answer {
+pub(super) fn answer(world: &World<QuorumReplication>, run: &dyn Run, ask: Ask) -> Answer {
     let sentences = match (ask.subject, ask.number) {
         (Subject::System, AGREE) => disagree(world),
         (Subject::System, STALE) => overlap(world),
@@ -78,14 +78,14 @@ pub(super) fn answer(world: &World<DeployedQuorums>, run: &dyn Run, ask: Ask) ->
 }
 
 /// Keys whose home replicas disagree, with the values that each replica holds.
-fn differing(world: &World<DeployedQuorums>) -> Vec<(u32, Held)> {
+fn differing(world: &World<QuorumReplication>) -> Vec<(u32, Held)> {
     let replicas = replicas(world).into_iter();
     let keys = replicas.map(|(key, held)| (key, held.into_iter().collect::<Held>()));
     keys.filter(|(_, held)| held.iter().any(|(_, numbers)| *numbers != held[0].1)).collect()
 }
 
 /// §4.6, §4.7, §5: lists the differences and the mechanisms that would make the replicas converge.
-fn disagree(world: &World<DeployedQuorums>) -> Vec<Sentence> {
+fn disagree(world: &World<QuorumReplication>) -> Vec<Sentence> {
     let config = world.config();
     let mut told: Vec<Sentence> = Vec::new();
     for (key, held) in differing(world).into_iter().take(MOST_KEYS) {
@@ -120,13 +120,13 @@ fn shown_numbers(numbers: &[i64]) -> String {
 }
 
 /// The hints that a server holds, as (home, key) pairs.
-fn hints(world: &World<DeployedQuorums>, id: NodeId) -> Vec<(NodeId, u32)> {
+fn hints(world: &World<QuorumReplication>, id: NodeId) -> Vec<(NodeId, u32)> {
     let exists = !id.is_client() && world.topology().contains(id);
     let Some(server) = exists.then(|| world.server(id)).flatten() else { return Vec::new() };
     kept(world.config(), server, world.disk(id)).hints.keys().copied().collect()
 }
 
-fn keeps(world: &World<DeployedQuorums>, run: &dyn Run, id: NodeId) -> Vec<Sentence> {
+fn keeps(world: &World<QuorumReplication>, run: &dyn Run, id: NodeId) -> Vec<Sentence> {
     let mut told = Vec::new();
     for (home, key) in hints(world, id).into_iter().take(MOST_KEYS) {
         let keeps = sentence!(
@@ -157,7 +157,7 @@ fn silence(run: &dyn Run, from: NodeId, to: NodeId) -> &'static str {
 }
 
 /// The coordinator of an operation that is still in progress, and its state for that operation.
-fn waiting<'a>(world: &'a World<DeployedQuorums>, run: &dyn Run, row: u32) -> Option<(NodeId, &'a Job)> {
+fn waiting<'a>(world: &'a World<QuorumReplication>, run: &dyn Run, row: u32) -> Option<(NodeId, &'a Job)> {
     let row: &OpRow = run.history().get(row as usize)?;
     if row.returned_by(run.step()).is_some() {
         return None;
@@ -169,7 +169,7 @@ fn waiting<'a>(world: &'a World<DeployedQuorums>, run: &dyn Run, row: u32) -> Op
 }
 
 /// §4.5: reports how many replicas have replied, and what is known about the others.
-fn unanswered(world: &World<DeployedQuorums>, run: &dyn Run, row: u32) -> Vec<Sentence> {
+fn unanswered(world: &World<QuorumReplication>, run: &dyn Run, row: u32) -> Vec<Sentence> {
     let Some((id, coordination)) = waiting(world, run, row) else { return Vec::new() };
     let (count, needed) = (coordination.count(), coordination.needed);
     let mut told = vec![
@@ -204,7 +204,7 @@ fn waits_for(run: &dyn Run, id: NodeId, missing: NodeId) -> Sentence {
 }
 
 /// Names the members for which the driver of a gradual change waits.
-fn unfinished_change(world: &World<DeployedQuorums>, run: &dyn Run) -> Vec<Sentence> {
+fn unfinished_change(world: &World<QuorumReplication>, run: &dyn Run) -> Vec<Sentence> {
     let awaited = |id| Some((id, world.server(id)?.transition.awaited.as_ref()?.1));
     let Some((id, servers)) = world.topology().servers().find_map(awaited) else { return Vec::new() };
     let rule = sentence!(
@@ -218,10 +218,10 @@ fn unfinished_change(world: &World<DeployedQuorums>, run: &dyn Run) -> Vec<Sente
 }
 
 /// For each pair of levels that the clients use, says whether their replies must overlap.
-fn overlap(world: &World<DeployedQuorums>) -> Vec<Sentence> {
+fn overlap(world: &World<QuorumReplication>) -> Vec<Sentence> {
     let factors = Placement::of(world).factors;
-    let clients = Vec::from_iter(world.topology().clients().map(|id| &world.config_of(id).options));
-    let used = |level_of: fn(&Options) -> Level| {
+    let clients = Vec::from_iter(world.topology().clients().map(|id| world.config_of(id)));
+    let used = |level_of: fn(&Config) -> Level| {
         Vec::from_iter(
             Level::ASCENDING
                 .into_iter()

@@ -7,7 +7,6 @@ use super::coordination::Task;
 use super::job::Job;
 use super::message::{Message, ReplicaWrite};
 use super::object::Object;
-use super::rpc::Extra;
 use super::rules;
 use super::server::Context;
 use super::server::Server;
@@ -31,7 +30,7 @@ impl Server {
             if *id == ctx.me {
                 self.on_repair(ctx.me, coordination.key, sent, ctx);
             } else {
-                ctx.send(*id, Message::Repair(coordination.key, sent.clone()).into());
+                ctx.send(*id, Message::Repair(coordination.key, sent.clone()));
             }
         }
     }
@@ -69,8 +68,13 @@ impl Server {
         if id != ctx.me {
             return ctx.send(
                 id,
-                Extra::Repair(ReplicaWrite { op: job.op, key: job.key, object: newest.clone(), hint: None })
-                    .into(),
+                Message::BlockingRepair(ReplicaWrite {
+                    op: job.op,
+                    key: job.key,
+                    object: newest.clone(),
+                    hint: None,
+                })
+                .into(),
             );
         }
         self.store(id, job.key, newest, ctx);

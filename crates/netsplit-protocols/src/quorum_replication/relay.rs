@@ -8,7 +8,6 @@ use super::coordination::Task;
 use super::job::Job;
 use super::message::{Message, ReplicaWrite};
 use super::replica::acknowledge;
-use super::rpc::Extra;
 use super::rules;
 use super::server::Context;
 use super::server::{RELAY_DRAW, Server};
@@ -18,7 +17,7 @@ impl Server {
     /// Sends a write to a random one of these replicas in each other region. Returns those that are left to ask.
     pub(super) fn relay(&self, job: &mut Job, replicas: ServerSet, ctx: &mut Context<'_>) -> ServerSet {
         let (Task::Write(object, _), Some(placement), true) =
-            (&job.coordination.task, &self.ring.placement, ctx.config.options.relay_writes)
+            (&job.coordination.task, &self.ring.placement, ctx.config.relay_writes)
         else {
             return replicas;
         };
@@ -32,7 +31,7 @@ impl Server {
             let place = ctx.draw(RELAY_DRAW).below(others.count().into()) as usize;
             let relay = others.iter().nth(place).expect("the draw is below the count");
             others.remove(relay);
-            ctx.send(relay, Extra::Relay { write: write.clone(), coordinator: ctx.me, others }.into());
+            ctx.send(relay, Message::Relay { write: write.clone(), coordinator: ctx.me, others });
         }
         replicas.without(job.asked)
     }
@@ -47,10 +46,7 @@ impl Server {
     ) {
         for id in others.iter() {
             ctx.note(Note::new(rules::RELAY, [node(ctx.me), write.key.into(), node(id)]));
-            ctx.send(
-                id,
-                Extra::Relay { write: write.clone(), coordinator, others: ServerSet::default() }.into(),
-            );
+            ctx.send(id, Message::Relay { write: write.clone(), coordinator, others: ServerSet::default() });
         }
         self.store(coordinator, write.key, &write.object, ctx);
         acknowledge(coordinator, Message::Ack(write.op), ctx);

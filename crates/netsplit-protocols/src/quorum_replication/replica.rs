@@ -60,7 +60,7 @@ impl Server {
     pub(super) fn on_read(&mut self, from: NodeId, op: OpId, key: u32, ctx: &mut Context<'_>) {
         ctx.note(Note::new(rules::TELL, [node(ctx.me), node(from), u64::from(key)]));
         let object = self.known(key, ctx);
-        ctx.send(from, Message::Reply(op, object).into());
+        ctx.send(from, Message::Reply(op, object));
     }
 
     /// The versions of a key that this server holds, including hints. If writes go to disk, only durable
@@ -71,8 +71,7 @@ impl Server {
             return kept.store.get(key);
         }
         let rule = ctx.config.reconciliation;
-        kept.readable(key, &ctx.config.options)
-            .fold(Object::default(), |known, object| rule.join(&known, object))
+        kept.readable(key, ctx.config).fold(Object::default(), |known, object| rule.join(&known, object))
     }
 
     /// §5: handles a repair from a coordinator that found this replica stale.
@@ -90,9 +89,9 @@ impl Server {
 /// Sends an acknowledgement of stored data, after any pending disk writes are durable.
 pub(super) fn acknowledge(to: NodeId, message: Message, ctx: &mut Context<'_>) {
     if ctx.config.flaws.ack_before_durable {
-        ctx.send(to, message.into());
+        ctx.send(to, message);
     } else {
-        ctx.send_after_sync(to, message.into());
+        ctx.send_after_sync(to, message);
     }
 }
 

@@ -27,7 +27,7 @@ impl Server {
         let may_speculate = coordination.demand.as_ref().is_some_and(|demand| demand.may_speculate);
         self.coordinations.put(coordination, ctx);
         // The running timer may be that of an operation with a longer timeout.
-        if may_speculate || ctx.config.options.read_timeout.is_some() {
+        if may_speculate || ctx.config.own_read_timeout().is_some() {
             self.wait_for_next_deadline(ctx);
         } else if !self.is_patient {
             self.is_patient = true;
@@ -141,7 +141,7 @@ fn own_disk_has(job: &Job, ctx: &Context<'_>) -> bool {
     };
     let waits = job.asked.contains(ctx.me) && !job.answered.contains(ctx.me);
     let rule = ctx.config.reconciliation;
-    waits && ctx.durable().readable(job.key, &ctx.config.options).any(|known| rule.covers(known, object))
+    waits && ctx.durable().readable(job.key, ctx.config).any(|known| rule.covers(known, object))
 }
 
 /// Emits a note for a counted reply.
@@ -194,5 +194,5 @@ fn as_its_client_may_know_it(object: &Object, dot: Dot) -> Dot {
 /// Sends the client the outcome of its operation.
 pub(super) fn answer(coordination: &Job, result: Outcome, ctx: &mut Context<'_>) {
     let answer = Answer { ticket: coordination.ticket, result };
-    ctx.send(coordination.client, Message::Answer(answer).into());
+    ctx.send(coordination.client, Message::Answer(answer));
 }

@@ -26,9 +26,10 @@ impl Server {
 
     pub(super) fn ring_of(members: ServerSet, ctx: &Context<'_>) -> Rc<Ring> {
         let mut ring = Ring::new(ctx.config.ring, members, ctx.config.virtual_nodes);
-        ring.placement = ctx.config.options.is_cassandra().then(|| {
-            Placement::new(ctx.config, ctx.regions(), ctx.server_configs().map(|config| &config.options))
-        });
+        ring.placement = ctx
+            .config
+            .is_cassandra()
+            .then(|| Placement::new(ctx.config, ctx.regions(), ctx.server_configs()));
         Rc::new(ring)
     }
 
@@ -37,7 +38,7 @@ impl Server {
         let before = std::mem::replace(&mut self.ring, Self::ring_of(membership.members(), ctx));
         ctx.persist(Write::Membership(membership.clone()));
         self.memory.membership = membership;
-        if ctx.config.options.is_cassandra() {
+        if ctx.config.is_cassandra() {
             return self.begin_transition(ctx);
         }
         self.plan_moves(&before, ctx);
@@ -52,9 +53,9 @@ impl Server {
         for id in self.untold.iter() {
             // A gradual change would never end if its driver forgot it in a crash.
             if membership.changing().is_empty() {
-                ctx.send(id, Message::Gossip(membership.clone()).into());
+                ctx.send(id, Message::Gossip(membership.clone()));
             } else {
-                ctx.send_after_sync(id, Message::Gossip(membership.clone()).into());
+                ctx.send_after_sync(id, Message::Gossip(membership.clone()));
             }
         }
         if !self.untold.is_empty() {
@@ -79,7 +80,7 @@ impl Server {
             ctx.note(Note::new(rules::LEARN_RING, [node(ctx.me), node(from), members]));
             self.adopt(known.clone(), ctx);
         }
-        ctx.send_after_sync(from, Message::GossipAck(known).into());
+        ctx.send_after_sync(from, Message::GossipAck(known));
     }
 
     pub(super) fn on_gossip_ack(&mut self, from: NodeId, knows: &Membership, ctx: &mut Context<'_>) {
@@ -114,7 +115,7 @@ impl Server {
 
     /// After a restart, schedules every key for which this server is not a home replica for transfer to all its homes.
     pub(super) fn resume_moves(&mut self, ctx: &mut Context<'_>) {
-        if ctx.config.options.is_cassandra() {
+        if ctx.config.is_cassandra() {
             self.begin_transition(ctx);
             return self.wait_to_hand_over(ctx);
         }

@@ -3,12 +3,12 @@
 use netsplit_sim::describe::sequence_facts::{Clocks, SequenceFacts};
 
 use super::about::timer;
+use super::config::Config;
 use super::message::kind;
 use super::object::Reconciliation;
-use super::options::Parameters;
 use super::rules;
 
-pub(super) fn facts(config: &Parameters) -> SequenceFacts {
+pub(super) fn facts(config: &Config) -> SequenceFacts {
     SequenceFacts {
         timers: &[
             ("patience", timer::PATIENCE),
@@ -34,11 +34,11 @@ pub(super) fn facts(config: &Parameters) -> SequenceFacts {
         routine: &[],
         objections: &[rules::REFUSE, rules::REFUSE_TOO_MANY, rules::UNAVAILABLE, rules::NOT_ON_RING],
         noteworthy: &[rules::READ_REPAIR, rules::BLOCKING_REPAIR, rules::STORE_HINT],
-        repairs_late: config.read_repair && !config.options.is_cassandra(),
+        repairs_late: config.read_repair && !config.is_cassandra(),
         own_limits: &[rules::REFUSE_ORDER_CHANGING],
         clocks: match config.reconciliation {
             Reconciliation::Siblings => Clocks::Unread,
-            Reconciliation::LastWriterWins if config.options.client_timestamps => Clocks::OfClients,
+            Reconciliation::LastWriterWins if config.client_timestamps => Clocks::OfClients,
             Reconciliation::LastWriterWins => Clocks::OfServers,
         },
         script: None,

@@ -10,7 +10,7 @@ use std::rc::Rc;
 use netsplit_sim::id::{NodeId, ProcessId};
 use netsplit_sim::protocol;
 
-use super::DeployedQuorums;
+use super::QuorumReplication;
 use super::disk::{Kept, Write};
 use super::jobs::Jobs;
 use super::membership::Membership;
@@ -23,7 +23,7 @@ use super::transition::Transition;
 use crate::quorum::ServerSet;
 use crate::version_vector::{Actor, Dot};
 
-pub(super) type Context<'a> = ServerContext<'a, DeployedQuorums>;
+pub(super) type Context<'a> = ServerContext<'a, QuorumReplication>;
 
 /// Purposes of random draws.
 const EPOCH_DRAW: u8 = 0;

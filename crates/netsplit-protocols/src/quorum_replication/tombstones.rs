@@ -12,14 +12,14 @@ use super::server::Server;
 
 /// Whether a tombstone for this object, had there been one, may have been purged by now.
 pub(super) fn is_past_grace(object: &Object, ctx: &Context<'_>) -> bool {
-    age(object, ctx.now()) >= ctx.config.options.gc_grace
+    age(object, ctx.now()) >= ctx.config.gc_grace
 }
 
 impl Server {
     /// Schedules a compaction for the end of a tombstone's grace period, unless one comes earlier.
     pub(super) fn plan_purge(&mut self, object: &Object, ctx: &mut Context<'_>) {
         let Some((written, ..)) = is_tombstone(object).then(|| rank(object)).flatten() else { return };
-        let due = LocalTime(written.0.saturating_add_unsigned(ctx.config.options.gc_grace.0));
+        let due = LocalTime(written.0.saturating_add_unsigned(ctx.config.gc_grace.0));
         if self.purge_at.is_none_or(|planned| due < planned) {
             self.purge_at = Some(due);
             ctx.set_timer(timer::COMPACTION, due.since(ctx.now()));

@@ -17,7 +17,6 @@ use super::handoff::BATCH;
 use super::membership::{Membership, Phase};
 use super::message::{Batch, Message};
 use super::object::Object;
-use super::rpc::Extra;
 use super::rules;
 use super::server::Context;
 use super::server::Server;
@@ -83,7 +82,7 @@ impl Server {
         let Some((barrier, servers)) = self.transition.awaited.clone() else { return };
         ctx.set_timer(timer::POLL, ctx.config.handoff_interval);
         for id in servers.intersection(ctx.peers().collect()).iter() {
-            ctx.send_after_sync(id, Extra::Poll(barrier.clone()).into());
+            ctx.send_after_sync(id, Message::Poll(barrier.clone()));
         }
         if self.gets_ready(&barrier, ctx) {
             self.on_ready(self.me, &barrier, ctx);
@@ -95,7 +94,7 @@ impl Server {
             self.on_gossip(from, &barrier.membership, ctx);
         }
         if *self.membership() == barrier.membership && self.gets_ready(&barrier, ctx) {
-            ctx.send_after_sync(from, Extra::Ready(barrier).into());
+            ctx.send_after_sync(from, Message::Ready(barrier));
         }
     }
 
@@ -127,7 +126,7 @@ impl Server {
         let items = Vec::from_iter(left.take(BATCH).map(|((_, key), object)| (*key, object.clone())));
         if !items.is_empty() {
             ctx.note(Note::new(rules::MOVE, [node(self.me), node(home), items.len() as u64]));
-            ctx.send(home, Message::Handoff(Batch { moved: true, items: Rc::new(items) }).into());
+            ctx.send(home, Message::Handoff(Batch { moved: true, items: Rc::new(items) }));
         }
     }
 

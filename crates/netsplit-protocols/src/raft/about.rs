@@ -4,7 +4,8 @@ use netsplit_sim::describe::{About, Facts, LogKind};
 use netsplit_sim::history::Function;
 
 use super::cards::{DEPARTURES, INTOLERABLE, MODEL_CARD, RULE_CARD};
-use super::config::{FLAWS, PARAMS, ROLLOUTS, TAMPERS};
+use super::config::{PARAMS, ROLLOUTS, TAMPERS};
+use super::flaws::FLAWS;
 use super::message::{MESSAGES, kind};
 use super::orders::ORDERS;
 use super::rules::{RULES, refusals};

@@ -55,8 +55,8 @@ impl Server {
         let term = ctx.disk().current_term;
         ctx.note(Note::new(rules::HEAR_LEADER, [node(ctx.me), node(leader), term.0]));
         self.become_follower(term, ctx);
-        if ctx.config.options.vote_reset_in_term && ctx.disk().voted_for.is_some() {
-            ctx.persist(Write::Vote(None).into());
+        if ctx.config.flaws.vote_reset_in_term && ctx.disk().voted_for.is_some() {
+            ctx.persist(Write::Vote(None));
         }
         self.leader = Some(leader);
         self.heard_at = ctx.now();
@@ -82,8 +82,8 @@ impl Server {
         Self::store_new_entries(from, append, ctx);
         // What a snapshot has replaced cannot be dropped.
         let kept = append.last_new_index().max(ctx.disk().log.snapshot_index());
-        if ctx.config.options.always_truncate && ctx.disk().log.last_index() > kept {
-            ctx.persist(Write::TruncateFrom(kept.next()).into());
+        if ctx.config.flaws.always_truncate && ctx.disk().log.last_index() > kept {
+            ctx.persist(Write::TruncateFrom(kept.next()));
         }
         self.learn_commit_index(from, append, ctx);
         self.take_seat(ctx);
@@ -103,12 +103,12 @@ impl Server {
         if log.last_index() > after {
             let values = [node(ctx.me), after.next().0, node(from), term.0];
             ctx.note(Note::new(rules::DELETE_CONFLICT, values));
-            ctx.persist(Write::TruncateFrom(after.next()).into());
+            ctx.persist(Write::TruncateFrom(after.next()));
         }
         let new = append.entries.skip(known);
         let last = append.last_new_index();
         ctx.note(Note::new(rules::APPEND, [node(ctx.me), node(from), after.0, last.0]));
-        ctx.persist(Write::Append(new).into());
+        ctx.persist(Write::Append(new));
     }
 
     /// Rule 5: if leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new

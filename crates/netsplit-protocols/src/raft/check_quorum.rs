@@ -13,7 +13,7 @@ impl Server {
     /// Called when a round of heartbeats starts. A majority has one election timeout to acknowledge this
     /// round or a later one, unless an earlier round is already awaited.
     pub(super) fn await_answers(&mut self, ctx: &mut Context<'_>) {
-        if ctx.config.options.etcd_timers {
+        if ctx.config.etcd_timers {
             return self.count_answers(ctx);
         }
         let answered = self.confirmed_round(ctx);
@@ -31,7 +31,7 @@ impl Server {
         let Role::Leader(leadership) = &mut self.role else { return };
         if leadership.awaited.is_some_and(|round| round <= answered) {
             leadership.awaited = None;
-            if !ctx.config.options.etcd_timers {
+            if !ctx.config.etcd_timers {
                 ctx.cancel_timer(timer::QUORUM);
             }
         }
@@ -42,7 +42,7 @@ impl Server {
         let answered = self.confirmed_round(ctx);
         if let Role::Leader(leadership) = &mut self.role
             && ctx.config.check_quorum
-            && ctx.config.options.etcd_timers
+            && ctx.config.etcd_timers
         {
             leadership.awaited = Some(Round(answered.0 + 1));
             ctx.set_timer(timer::QUORUM, ctx.config.election_timeout_min);

@@ -10,17 +10,16 @@ use netsplit_sim::id::{NodeId, TimerName};
 use netsplit_sim::note::{Note, node};
 use netsplit_sim::protocol;
 
-use super::DeployedRaft;
+use super::Raft;
 use super::about::timer;
+use super::choices::FollowerReads;
 use super::entry::Command;
 use super::message::{Answer, ClientReply, Message};
-use super::options::FollowerReads;
 use super::rotation::{self, rotates};
-use super::rpc::Rpc;
 use super::rules;
 use super::types::Serial;
 
-pub(super) type Context<'a> = ClientContext<'a, DeployedRaft>;
+pub(super) type Context<'a> = ClientContext<'a, Raft>;
 
 /// The state of a client.
 #[derive(Clone, Debug, Encode, Footprint)]
@@ -45,7 +44,7 @@ pub struct Pending {
     pub asked: NodeId,
 }
 
-impl protocol::Client<DeployedRaft> for Client {
+impl protocol::Client<Raft> for Client {
     fn timeout_timer() -> Option<TimerName> {
         Some(timer::CLIENT_TIMEOUT)
     }
@@ -69,8 +68,8 @@ impl protocol::Client<DeployedRaft> for Client {
         self.ask(ctx);
     }
 
-    fn on_message(&mut self, from: NodeId, message: Rpc, ctx: &mut Context<'_>) {
-        if let Rpc::Basic(Message::ClientReply(reply)) = message {
+    fn on_message(&mut self, from: NodeId, message: Message, ctx: &mut Context<'_>) {
+        if let Message::ClientReply(reply) = message {
             self.on_reply(from, &reply, ctx);
         }
     }
@@ -157,7 +156,7 @@ impl Client {
                 ctx.set_timer(timer::CLIENT_RETRY, rotation::BACKOFF);
             }
             // Only a learner answers so. A write is not given up: a duplicate might yet reach it as a voter.
-            None if ctx.config.options.forward_writes
+            None if ctx.config.forward_writes
                 && ctx.config.client_retry >= ctx.config.client_timeout
                 && pending.command.operation.is_read() =>
             {
@@ -170,7 +169,7 @@ impl Client {
 
     fn ask(&mut self, ctx: &mut Context<'_>) {
         let Some(pending) = &self.pending else { return };
-        ctx.send(pending.asked, Message::ClientRequest(pending.command).into());
+        ctx.send(pending.asked, Message::ClientRequest(pending.command));
         // A write that no server can have received is safe to repeat.
         if !rotates(ctx) || pending.command.operation.is_read() || ctx.refuses_connections(pending.asked) {
             ctx.set_timer(timer::CLIENT_RETRY, ctx.config.client_retry);
@@ -180,7 +179,7 @@ impl Client {
     /// A timeout says nothing about the command: it may have taken effect, or may yet.
     fn give_up(&mut self, ctx: &mut Context<'_>) {
         ctx.note(Note::new(rules::CLIENT_UNKNOWN, [node(ctx.me)]));
-        if ctx.config.options.client_moves_on {
+        if ctx.config.client_moves_on {
             self.move_on(ctx.topology.servers);
         }
         self.finish(Outcome::Info, ctx);
@@ -216,5 +215,5 @@ fn request_note(me: u64, asked: u64, operation: &Operation) -> Note {
 }
 
 fn needs_leader(operation: &Operation, ctx: &Context<'_>) -> bool {
-    !operation.is_read() || ctx.config.options.follower_reads == FollowerReads::Redirect
+    !operation.is_read() || ctx.config.follower_reads == FollowerReads::Redirect
 }

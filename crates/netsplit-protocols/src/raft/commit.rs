@@ -39,7 +39,7 @@ impl Server {
         self.apply_committed(ctx);
         self.answer_reads(ctx);
         self.complete_change(before, ctx);
-        if ctx.config.options.forward_writes {
+        if ctx.config.forward_writes {
             // Followers have clients of their own, which must not wait for the next heartbeat.
             self.replicate(ctx);
         }

@@ -1,13 +1,15 @@
 //! Raft's parameters, as named in documents and forms and as used by servers and clients.
 
 use netsplit_sim::describe::{BadSetting, Settings, Tampering};
-use netsplit_sim::id::Topology;
+use netsplit_sim::id::{NodeId, Topology};
 use netsplit_sim::time::SimDuration;
 use netsplit_words::say;
 
-use super::options::{ClientRouting, FollowerReads, LeaderDisk, Options, Reconfiguration};
+use super::choices::{Backtracking, ClientRouting, FollowerReads, LeaderDisk, ReadMode, Reconfiguration};
+use super::flaws::Flaws;
+use super::members::Members;
 use super::quorum::MOST_SERVERS;
-use crate::kit::params::{MS, check_election_timeouts, choices, count, duration, flaws, params, switch};
+use crate::kit::params::{MS, check_election_timeouts, count, duration, params, switch};
 
 params! {
     /// The configuration: the same for all nodes, and constant during a run.
@@ -47,40 +49,38 @@ params! {
         "How long a client waits for a server's answer before it tries the next server.";
     client_timeout: SimDuration = duration(MS, 1_000 * MS),
         "How long a client waits in total before it times out, leaving the outcome of its request unknown.";
-
-    // These are read into `Options`.
-    members = count(0, 100, 0),
+    members: u16 = count(0, 100, 0),
         "How many servers vote at the start; the others are spares that can be added. 0 means all (§6).";
-    reconfiguration = Reconfiguration::PARAM, "When a change of voters goes through a joint configuration (§6).";
-    snapshot_threshold = count(0, 100_000, 0),
+    reconfiguration: Reconfiguration = Reconfiguration::PARAM, "When a change of voters goes through a joint configuration (§6).";
+    snapshot_threshold: u64 = count(0, 100_000, 0),
         "After how many applied entries a server takes its next snapshot. 0 means never (§7).";
-    trailing_entries = count(0, 100_000, 0),
+    trailing_entries: u64 = count(0, 100_000, 0),
         "How many entries a server keeps although its snapshot covers them, for followers that are a little behind.";
-    snapshot_size = count(0, 1_000_000_000, 0),
+    snapshot_size: u32 = count(0, 1_000_000_000, 0),
         "Bytes that a snapshot has besides its keys and sessions, to stand for a large store.";
-    snapshot_chunk = count(100, 100_000_000, Options::NONE.snapshot_chunk as u64),
+    snapshot_chunk: u32 = count(100, 100_000_000, 65_536),
         "Maximum bytes per InstallSnapshot. The leader waits for the reply to each chunk (§7).";
-    follower_reads = FollowerReads::PARAM,
+    follower_reads: FollowerReads = FollowerReads::PARAM,
         "What a follower or learner does with a read. Unless it redirects, clients read at their home (dissertation §6.4).";
-    leader_disk = LeaderDisk::PARAM, "What waits for the leader's own disk.";
-    client_moves_on = switch(false),
+    leader_disk: LeaderDisk = LeaderDisk::PARAM, "What waits for the leader's own disk.";
+    client_moves_on: bool = switch(false),
         "After a timeout, a client goes on through the servers where it left off. Otherwise it starts again at the last leader that it knew, and with a short timeout may never get past the servers that it cannot reach.";
-    forward_writes = switch(false),
+    forward_writes: bool = switch(false),
         "Whether a follower forwards a write to the leader, and answers once it has applied it. A server that knows no leader then holds requests, and a learner refuses them.";
-    batch_reads = switch(false),
+    batch_reads: bool = switch(false),
         "Whether the reads that arrive during a round of heartbeats share the next one (dissertation §6.4).";
-    strict_reconfiguration = switch(false),
+    strict_reconfiguration: bool = switch(false),
         "Whether the leader refuses a change of members that endangers the quorum, by etcd's rules.";
-    empty_disk_stays_out = switch(false),
+    empty_disk_stays_out: bool = switch(false),
         "Whether a member that has lost its disk takes no part until it has been removed and added again.";
-    etcd_timers = switch(false),
+    etcd_timers: bool = switch(false),
         "Whether the election timer counts whole heartbeat intervals and restarts with any higher term, and check_quorum looks back once every election_timeout_min, as in etcd.";
-    client_routing = ClientRouting::PARAM, "Which server a client sends a request to.";
-    add_with_quorum = switch(false),
+    client_routing: ClientRouting = ClientRouting::PARAM, "Which server a client sends a request to.";
+    add_with_quorum: bool = switch(false),
         "Whether strict_reconfiguration adds a member as long as the connected voters are a majority of the larger cluster. Otherwise all voters must be connected.";
-    vote_at_start = switch(false),
+    vote_at_start: bool = switch(false),
         "Whether a server that has just started votes at once, since it knows no leader. With leases it still waits.";
-    first_leader = count(0, 100, 0),
+    first_leader: u16 = count(0, 100, 0),
         "The number of the server that starts the first election at once. With 0, the timeouts decide.";
 }
 
@@ -88,71 +88,7 @@ params! {
 pub(super) const ROLLOUTS: &[&str] =
     &["election_timeout_min", "election_timeout_max", "heartbeat_interval", "pre_vote", "check_quorum"];
 
-choices! {
-    /// How reads are served.
-    pub enum ReadMode {
-        Log = "log", "As a log entry, like a write.";
-        ReadIndex = "read_index",
-            "By the leader from its own state, once a majority has confirmed that it is still the leader.";
-        Lease = "lease",
-            "By the leader immediately, as long as a majority has promised not to elect another one; requires \
-             low clock drift.";
-        Local = "local",
-            "By any server that believes it is the leader, without asking the others; results may be stale.";
-    }
-}
-
-choices! {
-    /// How a leader finds the point where a follower's log diverges from its own (§5.3).
-    pub enum Backtracking {
-        One = "one", "Go back one entry per rejection, as in Figure 2.";
-        ConflictTerm = "conflict_term",
-            "Go back one term per rejection, using what the follower reports about its log.";
-    }
-}
-
-flaws! {
-    /// Rules broken on purpose, each caught by a property.
-    pub struct Flaws {
-        commit_old_terms:
-            "A leader commits entries from older terms by counting replicas, violating §5.4.2 (Figure 8).",
-        vote_not_persisted:
-            "A restarted server forgets its vote and can vote again in the same term, violating Figure 2.",
-        reply_before_durable:
-            "Servers reply before the data that they acknowledge is on disk, violating Figure 2.",
-        majority_of_live:
-            "A majority is counted among the servers heard from recently instead of all servers, violating §5.2 \
-             and §5.3.",
-        count_stale_votes:
-            "A candidate counts votes that it received in an older term, violating §5.1 and §5.2.",
-        commit_last_index:
-            "A follower treats its whole log up to leaderCommit as committed, even entries that this leader has \
-             not confirmed, violating rule 5 of AppendEntries in Figure 2.",
-    }
-
-    // These are read into `Options`.
-    direct_switch:
-        "Several voters change at once without a joint configuration, so two majorities need not overlap, violating §6 (Figure 10).";
-    change_before_commit:
-        "A new leader changes the configuration before it has committed an entry of its own term: the bug in \
-         single-server changes that was found in 2015.";
-    snapshot_without_sessions:
-        "A snapshot omits the clients' sessions, so a retried command can take effect twice, violating dissertation §5.1.";
-    lease_outlives_transfer:
-        "A leader keeps its lease when it hands over, although its successor does not wait for the lease to end, \
-         violating dissertation §6.4.1.";
-    no_election_restriction:
-        "A voter does not compare logs, violating §5.4.1.";
-    longest_log_wins:
-        "A voter compares only the lengths of logs, and not their last terms, violating §5.4.1.";
-    vote_reset_in_term:
-        "A follower forgets its vote whenever it hears from a leader of its term, violating Figure 2.";
-    always_truncate:
-        "A follower drops all that follows the entries it receives, even without a conflict, \
-         violating rule 3 of AppendEntries in Figure 2.";
-}
-
-/// The ways to tamper with a message in flight; see [`Message::raise_term`](super::Message::raise_term).
+/// The ways to tamper with a message in flight.
 pub(super) const TAMPERS: &[Tampering] = &[Tampering {
     name: "raise its term by ten",
     meaning: "The message claims a term that no server has entered; a server that believes the message enters that term (§5.1).",
@@ -174,7 +110,41 @@ impl Config {
                 servers = self.servers
             ));
         }
-        check_election_timeouts(self.election_timeout_min, self.election_timeout_max, self.heartbeat_interval)
+        check_election_timeouts(
+            self.election_timeout_min,
+            self.election_timeout_max,
+            self.heartbeat_interval,
+        )?;
+        let Self { members, servers, first_leader, .. } = *self;
+        if members > servers {
+            return refuse(say!(
+                "members ({members}) must not exceed the number of servers ({servers})",
+                members,
+                servers
+            ));
+        }
+        if first_leader > self.initial_voters() {
+            return refuse(say!(
+                "first_leader ({first_leader}) must not exceed the number of voters ({voters})",
+                first_leader,
+                voters = self.initial_voters()
+            ));
+        }
+        Ok(())
+    }
+
+    fn initial_voters(&self) -> u16 {
+        if self.members > 0 { self.members } else { self.servers }
+    }
+
+    /// The configuration of a server whose log has none.
+    pub(super) fn initial_members(&self) -> Members {
+        Members::first(self.initial_voters())
+    }
+
+    /// The server that starts the first election, unless the timeouts decide.
+    pub(super) fn first_candidate(&self) -> Option<NodeId> {
+        self.first_leader.checked_sub(1).map(NodeId::server)
     }
 
     /// Whether servers ignore RequestVote while they are hearing from a leader (§6). Leases are unsafe

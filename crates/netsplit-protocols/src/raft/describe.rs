@@ -18,26 +18,24 @@ use netsplit_sim::world::World;
 use super::about::{self, ABOUT, TOLERATING_LOST_DISKS, property};
 use super::client::Client;
 use super::config::Config;
-use super::disk::Storage;
+use super::disk::Disk;
 use super::message::Message;
 use super::observer::Observer;
-use super::options::{Options, Parameters};
-use super::rpc::Rpc;
 use super::server::Server;
-use super::{DeployedRaft, order_ends, questions, views};
+use super::{Raft, order_ends, questions, views};
 use crate::kit::shown::fields_named;
 
-impl Describe for DeployedRaft {
+impl Describe for Raft {
     fn about() -> &'static About {
         &ABOUT
     }
 
-    fn about_of(config: &Parameters) -> &'static About {
-        if config.options.empty_disk_stays_out { &TOLERATING_LOST_DISKS } else { &ABOUT }
+    fn about_of(config: &Config) -> &'static About {
+        if config.empty_disk_stays_out { &TOLERATING_LOST_DISKS } else { &ABOUT }
     }
 
-    fn facts(config: &Parameters, _about: &About) -> Facts {
-        about::facts().with_sequences(super::sequences::facts(&config.options, config.read_mode))
+    fn facts(config: &Config, _about: &About) -> Facts {
+        about::facts().with_sequences(super::sequences::facts(config))
     }
 
     fn papers() -> &'static [Paper] {
@@ -53,19 +51,16 @@ impl Describe for DeployedRaft {
         fields_named(run, server, read_by(property))
     }
 
-    fn configure(settings: &Settings, topology: Topology) -> Result<Parameters, BadSetting> {
-        Ok(Parameters {
-            released: Config::new(settings, topology)?,
-            options: Options::new(settings, topology)?,
-        })
+    fn configure(settings: &Settings, topology: Topology) -> Result<Config, BadSetting> {
+        Config::new(settings, topology)
     }
 
-    fn compacts(config: &Parameters) -> bool {
-        config.options.snapshot_threshold > 0
+    fn compacts(config: &Config) -> bool {
+        config.snapshot_threshold > 0
     }
 
     fn server(
-        config: &Parameters,
+        config: &Config,
         id: NodeId,
         server: Option<&Server>,
         disk: Images<'_, Self>,
@@ -75,41 +70,41 @@ impl Describe for DeployedRaft {
     }
 
     fn server_facts(
-        config: &Parameters,
+        config: &Config,
         id: NodeId,
         server: Option<&Server>,
-        disk: &Storage,
+        disk: &Disk,
         view: &NodeView,
     ) -> ServerFacts {
         views::log::facts(id, config.initial_members(), server, disk, view)
     }
 
-    fn role(_config: &Parameters, server: Option<&Server>) -> u16 {
+    fn role(_config: &Config, server: Option<&Server>) -> u16 {
         views::server::role(server)
     }
 
-    fn client(_config: &Parameters, _id: NodeId, client: &Client) -> NodeView {
+    fn client(_config: &Config, _id: NodeId, client: &Client) -> NodeView {
         views::client::view(client)
     }
 
-    fn message(message: &Rpc) -> MessageView {
+    fn message(message: &Message) -> MessageView {
         views::message::view(message)
     }
 
-    fn message_label(_: &Self::Config, message: &Rpc) -> MessageLabel {
+    fn message_label(_: &Self::Config, message: &Message) -> MessageLabel {
         views::message::label(message)
     }
 
-    fn message_content(_config: &Parameters, message: &Rpc) -> Option<String> {
+    fn message_content(_config: &Config, message: &Message) -> Option<String> {
         views::message::content(message)
     }
 
-    fn last_entry_in(message: &Rpc) -> Option<u64> {
-        let Rpc::Basic(Message::AppendEntries(append)) = message else { return None };
+    fn last_entry_in(message: &Message) -> Option<u64> {
+        let Message::AppendEntries(append) = message else { return None };
         (!append.entries.is_empty()).then(|| append.last_new_index().0)
     }
 
-    fn side(config: &Parameters, topology: Topology, side: &BTreeSet<NodeId>) -> SideView {
+    fn side(config: &Config, topology: Topology, side: &BTreeSet<NodeId>) -> SideView {
         views::cluster::side_under(config.initial_members(), topology, side).into()
     }
 
@@ -118,7 +113,7 @@ impl Describe for DeployedRaft {
     }
 
     fn membership(world: &World<Self>) -> Option<Membership> {
-        Some(views::cluster::membership(Observer::of(world), &world.config().options))
+        Some(views::cluster::membership(Observer::of(world)))
     }
 
     fn follow_order(world: &World<Self>, order: &GivenOrder, notes: &[Note]) -> OrderState {

@@ -1,7 +1,5 @@
 //! Persistent state on all servers (Figure 2): updated on stable storage before responding.
 
-use std::borrow::Borrow;
-use std::ops::Deref;
 use std::sync::Arc;
 
 use netsplit_sim::encode::{Encode, Encoder};
@@ -26,7 +24,7 @@ pub struct Disk {
 }
 
 /// One atomic write.
-#[derive(Clone, Debug, Footprint, Encode)]
+#[derive(Clone, Debug, Footprint)]
 pub enum Write {
     /// Enters a term in which no vote has been cast yet.
     Term(Term),
@@ -36,6 +34,8 @@ pub enum Write {
     TruncateFrom(LogIndex),
     /// Appends entries.
     Append(Entries),
+    /// Stores a snapshot, and keeps this many of the entries that it covers.
+    Snapshot(Arc<Snapshot>, u64),
 }
 
 impl protocol::Disk for Disk {
@@ -47,6 +47,7 @@ impl protocol::Disk for Disk {
             Write::Vote(candidate) => self.voted_for = *candidate,
             Write::TruncateFrom(index) => self.log.truncate_from(*index),
             Write::Append(entries) => self.log.extend(entries),
+            Write::Snapshot(snapshot, trailing) => self.log.compact(snapshot, *trailing),
         }
     }
 
@@ -55,61 +56,15 @@ impl protocol::Disk for Disk {
     }
 }
 
-/// A disk that can also store a snapshot.
-#[derive(Clone, Debug, Default, Encode, Footprint)]
-pub struct Storage(pub(crate) Disk);
-
-impl Deref for Storage {
-    type Target = Disk;
-
-    fn deref(&self) -> &Disk {
-        &self.0
-    }
-}
-
-impl Borrow<Disk> for Storage {
-    fn borrow(&self) -> &Disk {
-        &self.0
-    }
-}
-
-/// One atomic write to such a disk.
-#[derive(Clone, Debug, Footprint)]
-pub enum StorageWrite {
-    Basic(Write),
-    /// Stores a snapshot, and keeps this many of the entries that it covers.
-    Snapshot(Arc<Snapshot>, u64),
-}
-
-impl From<Write> for StorageWrite {
-    fn from(write: Write) -> Self {
-        Self::Basic(write)
-    }
-}
-
-impl Encode for StorageWrite {
+/// The digests of stored links depend on these bytes, so no arm may change.
+impl Encode for Write {
     fn encode(&self, out: &mut Encoder) {
         match self {
-            Self::Basic(write) => write.encode(out),
-            Self::Snapshot(snapshot, trailing) => {
-                (u8::MAX, *trailing).encode(out);
-                snapshot.encode(out);
-            }
+            Self::Term(term) => (0_u8, term).encode(out),
+            Self::Vote(candidate) => (1_u8, candidate).encode(out),
+            Self::TruncateFrom(index) => (2_u8, index).encode(out),
+            Self::Append(entries) => (3_u8, entries).encode(out),
+            Self::Snapshot(snapshot, trailing) => (u8::MAX, trailing, snapshot).encode(out),
         }
-    }
-}
-
-impl protocol::Disk for Storage {
-    type Write = StorageWrite;
-
-    fn apply(&mut self, write: &StorageWrite) {
-        match write {
-            StorageWrite::Basic(write) => self.0.apply(write),
-            StorageWrite::Snapshot(snapshot, trailing) => self.0.log.compact(snapshot, *trailing),
-        }
-    }
-
-    fn share_with(&mut self, other: &Self) {
-        self.0.share_with(&other.0);
     }
 }

@@ -3,32 +3,29 @@
 use netsplit_sim::id::{NodeId, OrderName, TimerName};
 use netsplit_sim::protocol;
 
-use super::DeployedRaft;
+use super::Raft;
 use super::about::timer;
-use super::disk::Storage;
+use super::disk::Disk;
 use super::empty_disk::lost_members;
 use super::message::{Message, RequestVote};
 use super::orders::order;
-use super::rpc::{Extra, Rpc};
 use super::server::Context;
 use super::server::{Role, Server};
-use super::types::Term;
 
-impl protocol::Server<DeployedRaft> for Server {
+impl protocol::Server<Raft> for Server {
     fn boot(ctx: &mut Context<'_>) -> Self {
         Self::new(ctx)
     }
 
-    fn on_message(&mut self, from: NodeId, message: Rpc, ctx: &mut Context<'_>) {
-        match message {
-            Rpc::Basic(message) => self.on_basic(from, message, ctx),
-            Rpc::Extra(term, extra) => self.on_extra(from, term, extra, ctx),
+    fn on_message(&mut self, from: NodeId, message: Message, ctx: &mut Context<'_>) {
+        if !self.disregards(from, &message, ctx) {
+            self.receive(from, message, ctx);
         }
         self.end_event(ctx);
     }
 
     /// The leader of the latest term takes orders. If there is none, any server says so.
-    fn rank_for(&self, _subject: NodeId, order: OrderName, disk: &Storage) -> Option<u64> {
+    fn rank_for(&self, _subject: NodeId, order: OrderName, disk: &Disk) -> Option<u64> {
         let is_local = [order::SNAPSHOT, order::HAND_OVER].contains(&order);
         (!is_local).then(|| if self.is_leader() { disk.current_term.0 } else { 0 })
     }
@@ -69,15 +66,15 @@ impl Server {
         self.begin_sync(ctx);
     }
 
-    fn on_basic(&mut self, from: NodeId, message: Message, ctx: &mut Context<'_>) {
-        if self.disregards(from, &message, ctx) {
-            return;
-        }
+    fn receive(&mut self, from: NodeId, mut message: Message, ctx: &mut Context<'_>) {
         if !from.is_client() {
             self.contact.heard_from(from);
         }
-        if let Some(term) = message.term() {
-            self.adopt_higher_term(term, from, ctx);
+        // A PreVote names a term that its sender has not entered.
+        if !matches!(message, Message::PreVote(_))
+            && let Some(term) = message.term_mut()
+        {
+            self.adopt_higher_term(*term, from, ctx);
         }
         match message {
             Message::RequestVoteReply(_) | Message::PreVoteReply(_) if lost_members(ctx).contains(from) => {}
@@ -90,35 +87,17 @@ impl Server {
             Message::ClientRequest(command) => self.on_client_request(from, command, ctx),
             // Servers never send client requests.
             Message::ClientReply(_) => {}
-        }
-    }
-
-    fn on_extra(&mut self, from: NodeId, term: Term, extra: Extra, ctx: &mut Context<'_>) {
-        self.contact.heard_from(from);
-        self.adopt_higher_term(term, from, ctx);
-        match extra {
-            Extra::InstallSnapshot(chunk) => self.on_install_snapshot(from, term, &chunk, ctx),
-            Extra::InstallSnapshotReply(receipt) => self.on_install_snapshot_reply(from, term, receipt, ctx),
-            Extra::TimeoutNow => self.on_timeout_now(from, term, ctx),
-            Extra::RequestVote(request) => self.on_request_vote(from, &RequestVote { term, ..request }, ctx),
-            Extra::ReadIndex(read) => self.on_read_index(from, read, ctx),
-            Extra::ReadIndexReply(read, index) => self.on_read_index_reply(read, index, ctx),
-            Extra::Proposal(command) => self.on_command(from, command, ctx),
-        }
-    }
-}
-
-impl Message {
-    /// The sender's current term, if the message carries it. A PreVote names a term that its sender has not
-    /// entered, and clients have no term.
-    fn term(&self) -> Option<Term> {
-        match self {
-            Self::RequestVote(request) => Some(request.term),
-            Self::RequestVoteReply(reply) => Some(reply.term),
-            Self::PreVoteReply(reply) => Some(reply.term),
-            Self::AppendEntries(append) => Some(append.term),
-            Self::AppendEntriesReply(reply) => Some(reply.term),
-            Self::PreVote(_) | Self::ClientRequest(_) | Self::ClientReply(_) => None,
+            Message::InstallSnapshot(term, chunk) => self.on_install_snapshot(from, term, &chunk, ctx),
+            Message::InstallSnapshotReply(term, receipt) => {
+                self.on_install_snapshot_reply(from, term, receipt, ctx)
+            }
+            Message::TimeoutNow(term) => self.on_timeout_now(from, term, ctx),
+            Message::SuccessorRequestVote(term, request) => {
+                self.on_request_vote(from, &RequestVote { term, ..request }, ctx);
+            }
+            Message::ReadIndex(_, read) => self.on_read_index(from, read, ctx),
+            Message::ReadIndexReply(_, read, index) => self.on_read_index_reply(read, index, ctx),
+            Message::Proposal(_, command) => self.on_command(from, command, ctx),
         }
     }
 }

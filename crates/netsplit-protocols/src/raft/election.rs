@@ -7,13 +7,12 @@ use super::about::timer;
 use super::disk::{Disk, Write};
 use super::empty_disk::lost_members;
 use super::entry::Payload;
+use super::flaws::Flaws;
 use super::leadership::Leadership;
 use super::members::Quorum;
 use super::membership::members;
 use super::message::{Message, RequestVote, RequestVoteReply};
-use super::options::Options;
 use super::quorum::ServerSet;
-use super::rpc::Rpc;
 use super::rules;
 use super::server::Context;
 use super::server::{Role, Server};
@@ -43,10 +42,7 @@ impl Verdict {
 
 /// The server that the scenario wants as leader, if this one is in a new cluster. A lost disk only looks new.
 pub(super) fn first_leader(ctx: &Context<'_>) -> Option<NodeId> {
-    ctx.config
-        .options
-        .first_leader
-        .filter(|_| ctx.disk().current_term == Term(0) && ctx.lost_disks().is_empty())
+    ctx.config.first_candidate().filter(|_| ctx.disk().current_term == Term(0) && ctx.lost_disks().is_empty())
 }
 
 impl Server {
@@ -70,14 +66,14 @@ impl Server {
     /// Follower, candidate → candidate (Figure 4): it increments its current term, votes for itself,
     /// resets its election timer, and sends RequestVote to all other voters (§5.2).
     pub(super) fn become_candidate(&mut self, ctx: &mut Context<'_>) {
-        self.campaign(|request| Message::RequestVote(request).into(), ctx);
+        self.campaign(Message::RequestVote, ctx);
     }
 
     /// Starts an election, with this form of RequestVote.
-    pub(super) fn campaign(&mut self, message: fn(RequestVote) -> Rpc, ctx: &mut Context<'_>) {
+    pub(super) fn campaign(&mut self, message: fn(RequestVote) -> Message, ctx: &mut Context<'_>) {
         let term = ctx.disk().current_term.next();
-        ctx.persist(Write::Term(term).into());
-        ctx.persist(Write::Vote(Some(ctx.me)).into());
+        ctx.persist(Write::Term(term));
+        ctx.persist(Write::Vote(Some(ctx.me)));
         // The server's own vote, like any other, counts only once it is durable.
         self.role = Role::Candidate(ServerSet::default());
         self.leader = None;
@@ -104,32 +100,32 @@ impl Server {
     /// candidate, and the candidate's log is at least as up-to-date.
     pub(super) fn on_request_vote(&mut self, from: NodeId, request: &RequestVote, ctx: &mut Context<'_>) {
         let (term, voted_for) = (ctx.disk().current_term, ctx.disk().voted_for);
-        let verdict = Self::verdict(from, request, ctx.disk(), &ctx.config.options);
+        let verdict = Self::verdict(from, request, ctx.disk(), ctx.config.flaws);
         ctx.note(verdict.note(node(ctx.me), node(from), request.term, term));
         let vote_granted = matches!(verdict, Verdict::Grant);
         if vote_granted {
             if voted_for.is_none() {
-                ctx.persist(Write::Vote(Some(from)).into());
+                ctx.persist(Write::Vote(Some(from)));
             }
             self.restart_election_timer(ctx);
         }
         Self::reply(from, Message::RequestVoteReply(RequestVoteReply { term, vote_granted }), ctx);
     }
 
-    fn verdict(candidate: NodeId, request: &RequestVote, disk: &Disk, options: &Options) -> Verdict {
+    fn verdict(candidate: NodeId, request: &RequestVote, disk: &Disk, flaws: Flaws) -> Verdict {
         match disk.voted_for {
             _ if request.term < disk.current_term => Verdict::StaleTerm,
             Some(other) if other != candidate => Verdict::VoteGivenTo(other),
-            _ if !Self::is_up_to_date(request, disk, options) => Verdict::LessUpToDate,
+            _ if !Self::is_up_to_date(request, disk, flaws) => Verdict::LessUpToDate,
             _ => Verdict::Grant,
         }
     }
 
     /// §5.4.1: the log with the later last term is more up-to-date; with equal last terms, the
     /// longer one.
-    pub(super) fn is_up_to_date(request: &RequestVote, disk: &Disk, options: &Options) -> bool {
-        if options.no_election_restriction || options.longest_log_wins {
-            return options.no_election_restriction || request.last_log_index >= disk.log.last_index();
+    pub(super) fn is_up_to_date(request: &RequestVote, disk: &Disk, flaws: Flaws) -> bool {
+        if flaws.no_election_restriction || flaws.longest_log_wins {
+            return flaws.no_election_restriction || request.last_log_index >= disk.log.last_index();
         }
         let own = (disk.log.last_term(), disk.log.last_index());
         (request.last_log_term, request.last_log_index) >= own

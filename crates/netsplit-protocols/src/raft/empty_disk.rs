@@ -24,7 +24,7 @@ pub(super) struct LostDisks {
 impl LostDisks {
     /// For the configuration that follows the server's own.
     pub(super) fn as_of(next: Members, ctx: &Context<'_>) -> Self {
-        if !ctx.config.options.empty_disk_stays_out {
+        if !ctx.config.empty_disk_stays_out {
             return Self::default();
         }
         Self { count: ctx.lost_disks().len() as u32, owners: lost_members(ctx).intersection(next.all()) }
@@ -45,7 +45,6 @@ pub(super) fn stays_out(members: Members, ctx: &Context<'_>) -> bool {
 #[inline(never)]
 fn lost_among(members: Members, ctx: &Context<'_>) -> ServerSet {
     let LostDisks { count, owners } = members.lost_disks;
-    let since =
-        ctx.lost_disks().iter().skip(count as usize).filter(|_| ctx.config.options.empty_disk_stays_out);
+    let since = ctx.lost_disks().iter().skip(count as usize).filter(|_| ctx.config.empty_disk_stays_out);
     owners.union(since.copied().collect()).intersection(members.all())
 }

@@ -3,11 +3,11 @@
 use netsplit_sim::id::NodeId;
 use netsplit_sim::note::{Note, node};
 
+use super::choices::FollowerReads;
 use super::entry::Command;
 use super::leadership::PendingRead;
 use super::membership::Seat;
-use super::options::FollowerReads;
-use super::rpc::{Extra, Rpc};
+use super::message::Message;
 use super::rules;
 use super::server::Context;
 use super::server::{Role, Server};
@@ -19,14 +19,14 @@ impl Server {
         let read = PendingRead::of(from, command);
         // After a restart, an empty store says nothing about the data.
         let has_state = self.leader.is_some() || self.commit_index > LogIndex::NONE;
-        match (ctx.config.options.follower_reads, self.leader) {
+        match (ctx.config.follower_reads, self.leader) {
             _ if self.seat == Seat::Spare => self.redirect(from, command, ctx),
             (FollowerReads::Stale, _) if has_state => self.answer_read(&read, rules::READ_LOCAL, ctx),
             (FollowerReads::ReadIndex, Some(leader))
-                if self.seat == Seat::Voter || !ctx.config.options.forward_writes =>
+                if self.seat == Seat::Voter || !ctx.config.forward_writes =>
             {
                 ctx.note(Note::new(rules::ASK_READ_INDEX, [node(ctx.me), node(leader), node(from)]));
-                ctx.send(leader, Rpc::Extra(ctx.disk().current_term, Extra::ReadIndex(read)));
+                ctx.send(leader, Message::ReadIndex(ctx.disk().current_term, read));
             }
             _ => self.redirect(from, command, ctx),
         }
@@ -57,7 +57,7 @@ impl Server {
 
     fn send_read_index(&self, to: NodeId, read: PendingRead, ctx: &mut Context<'_>) {
         ctx.note(Note::new(rules::SEND_READ_INDEX, [node(ctx.me), node(to), self.commit_index.0]));
-        ctx.send(to, Rpc::Extra(ctx.disk().current_term, Extra::ReadIndexReply(read, self.commit_index)));
+        ctx.send(to, Message::ReadIndexReply(ctx.disk().current_term, read, self.commit_index));
     }
 
     /// The index covers every write that ended before the read began, so it holds in any later term.

@@ -9,11 +9,10 @@ use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::{NodeId, ProcessId};
 use netsplit_sim::note::{Note, node};
 
+use super::choices::ClientRouting;
 use super::entry::Command;
 use super::membership::Seat;
-use super::message::Answer;
-use super::options::ClientRouting;
-use super::rpc::{Extra, Rpc};
+use super::message::{Answer, Message};
 use super::rules;
 use super::server::Context;
 use super::server::Server;
@@ -42,7 +41,7 @@ impl Server {
         let names = [node(ctx.me), node(client)];
         match (self.seat, self.state_machine.recall(command.process, command.serial), self.leader) {
             // In etcd, its process would have ended. This stands for the refused connection.
-            (Seat::Spare, ..) if ctx.config.options.client_routing != ClientRouting::Leader => {
+            (Seat::Spare, ..) if ctx.config.client_routing != ClientRouting::Leader => {
                 Self::answer(client, &command, Answer::NotLeader(None), ctx);
             }
             (Seat::Spare, ..) => ctx.note(Note::new(rules::IGNORE_AS_SPARE, names)),
@@ -62,7 +61,7 @@ impl Server {
             (_, Recall::New, Some(leader)) => {
                 ctx.note(Note::new(rules::FORWARD, [node(ctx.me), node(client), node(leader)]));
                 self.forwarding.waiting.insert((command.process, command.serial), client);
-                ctx.send(leader, Rpc::Extra(ctx.disk().current_term, Extra::Proposal(command)));
+                ctx.send(leader, Message::Proposal(ctx.disk().current_term, command));
             }
         }
     }

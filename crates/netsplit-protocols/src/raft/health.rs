@@ -34,7 +34,7 @@ pub(super) struct Connection {
 impl Server {
     /// Closes the connections to followers that have crashed or fallen silent.
     pub(super) fn check_connections(&mut self, ctx: &Context<'_>) {
-        if !ctx.config.options.strict_reconfiguration {
+        if !ctx.config.strict_reconfiguration {
             return;
         }
         let (followers, now) = (self.followers(ctx), ctx.now());
@@ -51,7 +51,7 @@ impl Server {
 
 impl Leadership {
     pub(super) fn hear_from(&mut self, follower: NodeId, ctx: &Context<'_>) {
-        if ctx.config.options.strict_reconfiguration
+        if ctx.config.strict_reconfiguration
             && let Some(connections) = &mut self.duties_mut().connections
         {
             let now = ctx.now();
@@ -82,7 +82,7 @@ impl Leadership {
         match order {
             order::ADD_LEARNER if !members.learners.is_empty() => Err(rules::REFUSE_ORDER_SECOND_LEARNER),
             // Since 3.5.30 and 3.6.11. A single member could otherwise never get a second one.
-            order::ADD_LEARNER | order::ADD_VOTER if ctx.config.options.add_with_quorum => {
+            order::ADD_LEARNER | order::ADD_VOTER if ctx.config.add_with_quorum => {
                 let voters = members.voters.count();
                 require(voters == 1 || 2 * healthy.count() > voters + 1, rules::REFUSE_ORDER_NO_LARGER_QUORUM)
             }

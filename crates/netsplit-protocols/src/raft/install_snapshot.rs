@@ -7,9 +7,8 @@ use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::note::{Note, node};
 
-use super::disk::StorageWrite;
-use super::message::AppendResult;
-use super::rpc::{Chunk, Extra, Receipt, Rpc};
+use super::disk::Write;
+use super::message::{AppendResult, Chunk, Message, Receipt};
 use super::rules;
 use super::server::Context;
 use super::server::Server;
@@ -64,7 +63,7 @@ impl Server {
             let received = self.download.add(term, chunk);
             if received < snapshot.bytes {
                 let receipt = Receipt { index: snapshot.index, received, round: *round };
-                return Self::reply(from, Rpc::Extra(term, Extra::InstallSnapshotReply(receipt)), ctx);
+                return Self::reply(from, Message::InstallSnapshotReply(term, receipt), ctx);
             }
             self.install(from, snapshot, ctx);
         }
@@ -75,7 +74,7 @@ impl Server {
     /// Rules 7 and 8: discards the entire log, and takes the state and the configuration from the snapshot.
     fn install(&mut self, from: NodeId, snapshot: &Arc<Snapshot>, ctx: &mut Context<'_>) {
         ctx.note(Note::new(rules::INSTALL_SNAPSHOT, [node(ctx.me), node(from), snapshot.index.0]));
-        ctx.persist(StorageWrite::Snapshot(Arc::clone(snapshot), 0));
+        ctx.persist(Write::Snapshot(Arc::clone(snapshot), 0));
         (self.commit_index, self.state_machine) = (snapshot.index, snapshot.state.clone());
         self.answer_follower_reads(ctx);
     }

@@ -9,10 +9,10 @@ use netsplit_sim::encode::Encode;
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::NodeId;
 
+use super::choices::LeaderDisk;
 use super::leadership::Leadership;
-use super::options::LeaderDisk;
+use super::message::Message;
 use super::quorum::ServerSet;
-use super::rpc::Rpc;
 use super::server::Context;
 use super::server::{Role, Server};
 use super::types::LogIndex;
@@ -34,7 +34,7 @@ impl Leadership {
     /// The most entries that the next AppendEntries to this follower may carry.
     pub(super) fn sendable(&self, to: NodeId, ctx: &Context<'_>) -> u64 {
         let most = u64::from(ctx.config.max_entries_per_append);
-        let last = match ctx.config.options.leader_disk {
+        let last = match ctx.config.leader_disk {
             LeaderDisk::BlocksEntries => Some(ctx.durable().log.last_index()),
             LeaderDisk::BlocksNext => self.syncing(ctx),
             LeaderDisk::Parallel | LeaderDisk::BlocksAll => None,
@@ -54,17 +54,17 @@ impl Leadership {
 
 impl Server {
     /// Sends a message that a follower takes as a sign of life.
-    pub(super) fn send_as_leader(to: NodeId, message: impl Into<Rpc>, ctx: &mut Context<'_>) {
-        if ctx.config.options.leader_disk == LeaderDisk::BlocksAll {
-            ctx.send_after_sync(to, message.into());
+    pub(super) fn send_as_leader(to: NodeId, message: Message, ctx: &mut Context<'_>) {
+        if ctx.config.leader_disk == LeaderDisk::BlocksAll {
+            ctx.send_after_sync(to, message);
         } else {
-            ctx.send(to, message.into());
+            ctx.send(to, message);
         }
     }
 
     /// At the end of an event, the entries that are not yet durable become the next batch.
     pub(super) fn begin_sync(&mut self, ctx: &Context<'_>) {
-        if ctx.config.options.leader_disk == LeaderDisk::BlocksNext
+        if ctx.config.leader_disk == LeaderDisk::BlocksNext
             && let Role::Leader(leadership) = &mut self.role
             && leadership.syncing(ctx).is_none()
         {
@@ -75,7 +75,7 @@ impl Server {
     /// The leader's disk has synced.
     pub(super) fn on_own_log_durable(&mut self, ctx: &mut Context<'_>) {
         self.count_own_log(ctx);
-        match ctx.config.options.leader_disk {
+        match ctx.config.leader_disk {
             LeaderDisk::BlocksEntries => self.replicate(ctx),
             LeaderDisk::BlocksNext => self.send_deferred(ctx),
             LeaderDisk::Parallel | LeaderDisk::BlocksAll => {}

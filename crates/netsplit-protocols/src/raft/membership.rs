@@ -5,12 +5,12 @@ use netsplit_sim::id::NodeId;
 use netsplit_sim::note::{Note, node};
 
 use super::about::timer;
+use super::choices::Reconfiguration;
 use super::disk::Write;
 use super::empty_disk::{LostDisks, lost_members, stays_out};
 use super::entry::{Entries, Entry, Payload};
 use super::leadership::{Leadership, Progress};
 use super::members::Members;
-use super::options::Reconfiguration;
 use super::orders::{Goal, Task};
 use super::rules;
 use super::server::Context;
@@ -79,7 +79,7 @@ impl Server {
     /// The dissertation's errata: a leader first commits an entry of its own term. That defeats any configuration
     /// that an earlier leader left on a minority, which could differ from this leader's by two servers.
     fn may_change(&self, ctx: &Context<'_>) -> bool {
-        self.has_committed_in_its_term(ctx) || ctx.config.options.change_before_commit
+        self.has_committed_in_its_term(ctx) || ctx.config.flaws.change_before_commit
     }
 
     /// Makes the ordered change, or starts what it has to wait for.
@@ -133,7 +133,7 @@ impl Server {
         let mut entry =
             Entries::new([Entry { term: ctx.disk().current_term, payload: Payload::Noop }].into_iter());
         entry.set_configuration(0, Members { lost_disks: LostDisks::as_of(next, ctx), ..next });
-        ctx.persist(Write::Append(entry).into());
+        ctx.persist(Write::Append(entry));
         let rule = if next.is_joint() { rules::APPEND_JOINT } else { rules::APPEND_CONFIGURATION };
         ctx.note(Note::new(rule, [node(ctx.me), last.next().0, next.noted()]));
         for learner in next.learners.without(before.all()).iter() {
@@ -156,7 +156,7 @@ impl Server {
         }
         if !members.voting().contains(ctx.me) {
             self.retire(ctx);
-        } else if members.is_joint() && ctx.config.options.reconfiguration != Reconfiguration::Explicit {
+        } else if members.is_joint() && ctx.config.reconfiguration != Reconfiguration::Explicit {
             // §6: neither C_old nor C_new can decide alone now, so it is safe to append C_new.
             self.append_configuration(members.without_outgoing(), ctx);
         }
@@ -183,10 +183,14 @@ impl Server {
 /// Dissertation §4.1: if the voters differ by one, any old majority overlaps any new one, so the cluster can
 /// switch directly. Otherwise it goes through a joint configuration.
 fn first_step(wanted: Members, ctx: &Context<'_>) -> Members {
-    let (old, options) = (members(ctx).voters, &ctx.config.options);
+    let old = members(ctx).voters;
     let changed = old.without(wanted.voters).count() + wanted.voters.without(old).count();
-    let most_direct = u32::from(options.reconfiguration == Reconfiguration::Auto);
-    if changed <= most_direct || options.direct_switch { wanted } else { Members { outgoing: old, ..wanted } }
+    let most_direct = u32::from(ctx.config.reconfiguration == Reconfiguration::Auto);
+    if changed <= most_direct || ctx.config.flaws.direct_switch {
+        wanted
+    } else {
+        Members { outgoing: old, ..wanted }
+    }
 }
 
 /// §6: a server always uses the latest configuration in its log, whether or not it is committed.

@@ -1,6 +1,8 @@
 //! The messages between servers and clients. The envelope carries the sender's id, so candidateId and
 //! leaderId of Figure 2 are not fields here.
 
+use std::sync::Arc;
+
 use netsplit_sim::encode::{Encode, Encoder};
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::history::Value;
@@ -8,11 +10,13 @@ use netsplit_sim::id::{NodeId, ProcessId, TamperName};
 use netsplit_sim::protocol;
 
 use super::entry::{Command, Entries};
+use super::leadership::PendingRead;
+use super::snapshot::Snapshot;
 use super::types::{LogIndex, Round, Serial, Term};
 use crate::kit::tables::messages;
 
 /// A Raft message.
-#[derive(Clone, Debug, PartialEq, Eq, Footprint)]
+#[derive(Clone, Debug, Footprint)]
 pub enum Message {
     /// A candidate gathers votes (§5.2).
     RequestVote(RequestVote),
@@ -30,6 +34,20 @@ pub enum Message {
     ClientRequest(Command),
     /// The response to a client request.
     ClientReply(ClientReply),
+    /// A leader sends a part of its snapshot (§7). Like the variants below, it has the sender's current term.
+    InstallSnapshot(Term, Chunk),
+    /// The reply to every chunk but the last, which is acknowledged like entries.
+    InstallSnapshotReply(Term, Receipt),
+    /// The leader tells its successor to start an election (dissertation §3.10).
+    TimeoutNow(Term),
+    /// That successor's RequestVote, which no server disregards (dissertation §4.2.3).
+    SuccessorRequestVote(Term, RequestVote),
+    /// A follower asks how far it has to apply its log before it answers a read (dissertation §6.4).
+    ReadIndex(Term, PendingRead),
+    /// The reply to ReadIndex.
+    ReadIndexReply(Term, PendingRead, LogIndex),
+    /// A client's command that a follower forwards.
+    Proposal(Term, Command),
 }
 
 /// Arguments of RequestVote and PreVote.
@@ -138,59 +156,97 @@ pub enum Answer {
     NotLeader(Option<NodeId>),
 }
 
+/// Arguments of InstallSnapshot (Figure 13). An empty chunk is a heartbeat.
+#[derive(Clone, Debug, Encode, Footprint)]
+pub struct Chunk {
+    /// The bytes are only counted. The receiver uses the state once all of them have arrived.
+    pub(super) snapshot: Arc<Snapshot>,
+    pub(super) offset: u32,
+    pub(super) length: u32,
+    pub(super) round: Round,
+}
+
+/// Results of InstallSnapshot.
+#[derive(Clone, Copy, Debug, Encode, Footprint)]
+pub struct Receipt {
+    /// The last index of the snapshot.
+    pub(super) index: LogIndex,
+    /// How many bytes the follower has. After a restart, these are fewer than before.
+    pub(super) received: u32,
+    pub(super) round: Round,
+}
+
 messages! { Message;
-    REQUEST_VOTE: Message::RequestVote(_) => "RequestVote", "vote?", 'V', Contend;
+    REQUEST_VOTE: Message::RequestVote(_) | Message::SuccessorRequestVote(..) => "RequestVote", "vote?", 'V', Contend;
     REQUEST_VOTE_REPLY: Message::RequestVoteReply(_) => "RequestVote reply", "vote", 'v', Assent;
     PRE_VOTE: Message::PreVote(_) => "PreVote", "would you?", 'P', Contend;
     PRE_VOTE_REPLY: Message::PreVoteReply(_) => "PreVote reply", "would", 'p', Assent;
-    HEARTBEAT: Message::AppendEntries(append) if append.entries.is_empty() => "heartbeat", "heartbeat", 'h', Plain;
+    HEARTBEAT: message if message.is_heartbeat() => "heartbeat", "heartbeat", 'h', Plain;
     APPEND_ENTRIES: Message::AppendEntries(_) => "AppendEntries", "entries", 'A', Lead;
     APPEND_ENTRIES_REPLY: Message::AppendEntriesReply(_) => "AppendEntries reply", "reply", 'r', Plain;
     CLIENT_REQUEST: Message::ClientRequest(_) => "client request", "request", 'w', Client;
     CLIENT_REPLY: Message::ClientReply(_) => "client reply", "answer", '↵', Client;
-    // The kinds of `Extra`.
-    INSTALL_SNAPSHOT => "InstallSnapshot", "snapshot", 'S', Info;
-    INSTALL_SNAPSHOT_REPLY => "InstallSnapshot reply", "received", 's', Assent;
-    TIMEOUT_NOW => "TimeoutNow", "take over", 'T', Lead;
-    READ_INDEX => "ReadIndex", "index?", 'I', Info;
-    READ_INDEX_REPLY => "ReadIndex reply", "index", 'i', Lead;
-    PROPOSAL => "forwarded request", "forward", 'f', Info;
+    INSTALL_SNAPSHOT: Message::InstallSnapshot(..) => "InstallSnapshot", "snapshot", 'S', Info;
+    INSTALL_SNAPSHOT_REPLY: Message::InstallSnapshotReply(..) => "InstallSnapshot reply", "received", 's', Assent;
+    TIMEOUT_NOW: Message::TimeoutNow(_) => "TimeoutNow", "take over", 'T', Lead;
+    READ_INDEX: Message::ReadIndex(..) => "ReadIndex", "index?", 'I', Info;
+    READ_INDEX_REPLY: Message::ReadIndexReply(..) => "ReadIndex reply", "index", 'i', Lead;
+    PROPOSAL: Message::Proposal(..) => "forwarded request", "forward", 'f', Info;
 }
 
 /// The amount added to a forged term: more than elections could add in the meantime.
-pub(super) const FORGED_TERMS: u64 = 10;
-
-impl Message {
-    /// The only kind of tampering: the message claims a later term. Client messages have no term.
-    fn raise_term(&mut self) -> bool {
-        let term = match self {
-            Self::RequestVote(request) | Self::PreVote(request) => &mut request.term,
-            Self::RequestVoteReply(reply) => &mut reply.term,
-            Self::PreVoteReply(reply) => &mut reply.term,
-            Self::AppendEntries(append) => &mut append.term,
-            Self::AppendEntriesReply(reply) => &mut reply.term,
-            Self::ClientRequest(_) | Self::ClientReply(_) => return false,
-        };
-        *term = Term(term.0 + FORGED_TERMS);
-        true
-    }
-}
+const FORGED_TERMS: u64 = 10;
 
 /// Size in bytes of the header (addresses, lengths and so on) of every message.
-pub(super) const HEADER: u32 = 40;
+const HEADER: u32 = 40;
+
+impl Message {
+    fn is_heartbeat(&self) -> bool {
+        match self {
+            Self::AppendEntries(append) => append.entries.is_empty(),
+            Self::InstallSnapshot(_, chunk) => chunk.length == 0,
+            _ => false,
+        }
+    }
+
+    /// The term that the message names. Clients have none.
+    pub(super) fn term_mut(&mut self) -> Option<&mut Term> {
+        match self {
+            Self::RequestVote(RequestVote { term, .. })
+            | Self::RequestVoteReply(RequestVoteReply { term, .. })
+            | Self::PreVote(RequestVote { term, .. })
+            | Self::PreVoteReply(PreVoteReply { term, .. })
+            | Self::AppendEntries(AppendEntries { term, .. })
+            | Self::AppendEntriesReply(AppendEntriesReply { term, .. })
+            | Self::InstallSnapshot(term, _)
+            | Self::InstallSnapshotReply(term, _)
+            | Self::TimeoutNow(term)
+            | Self::SuccessorRequestVote(term, _)
+            | Self::ReadIndex(term, _)
+            | Self::ReadIndexReply(term, ..)
+            | Self::Proposal(term, _) => Some(term),
+            Self::ClientRequest(_) | Self::ClientReply(_) => None,
+        }
+    }
+}
 
 impl protocol::Message for Message {
     /// The header, 8 bytes per number, and 56 per log entry.
     fn wire_size(&self) -> u32 {
         HEADER
             + match self {
-                Self::RequestVote(_) | Self::PreVote(_) => 24,
                 Self::RequestVoteReply(_) => 16,
-                Self::PreVoteReply(_) => 24,
+                Self::RequestVote(_) | Self::PreVote(_) | Self::PreVoteReply(_) | Self::ClientReply(_) => 24,
+                Self::InstallSnapshotReply(..)
+                | Self::TimeoutNow(_)
+                | Self::SuccessorRequestVote(..)
+                | Self::ReadIndex(..)
+                | Self::ReadIndexReply(..) => 32,
                 Self::AppendEntries(append) => 40 + 56 * append.entries.len() as u32,
                 Self::AppendEntriesReply(_) => 40,
+                Self::InstallSnapshot(_, chunk) => 40 + chunk.length,
                 Self::ClientRequest(_) => 48,
-                Self::ClientReply(_) => 24,
+                Self::Proposal(..) => 56,
             }
     }
 
@@ -198,23 +254,34 @@ impl protocol::Message for Message {
         kind_of(self)
     }
 
+    /// The only kind of tampering: the message claims a later term.
     fn tamper(&mut self, _how: TamperName) -> bool {
-        self.raise_term()
+        let Some(term) = self.term_mut() else { return false };
+        term.0 += FORGED_TERMS;
+        true
     }
 }
 
-/// An empty AppendEntries (a heartbeat) is a separate kind, so the variant index is not enough.
+/// The digests of stored links depend on these bytes, so no arm may change. A new message starts with its kind.
 impl Encode for Message {
     fn encode(&self, out: &mut Encoder) {
-        protocol::Message::kind(self).encode(out);
+        let kind = kind_of(self);
+        let escape = |term: &Term, tag: u8| (u8::MAX, *term, tag);
         match self {
-            Self::RequestVote(request) | Self::PreVote(request) => request.encode(out),
-            Self::RequestVoteReply(reply) => reply.encode(out),
-            Self::PreVoteReply(reply) => reply.encode(out),
-            Self::AppendEntries(append) => append.encode(out),
-            Self::AppendEntriesReply(reply) => reply.encode(out),
-            Self::ClientRequest(command) => command.encode(out),
-            Self::ClientReply(reply) => reply.encode(out),
+            Self::RequestVote(request) | Self::PreVote(request) => (kind, request).encode(out),
+            Self::RequestVoteReply(reply) => (kind, reply).encode(out),
+            Self::PreVoteReply(reply) => (kind, reply).encode(out),
+            Self::AppendEntries(append) => (kind, append).encode(out),
+            Self::AppendEntriesReply(reply) => (kind, reply).encode(out),
+            Self::ClientRequest(command) => (kind, command).encode(out),
+            Self::ClientReply(reply) => (kind, reply).encode(out),
+            Self::InstallSnapshot(term, chunk) => (escape(term, 0), chunk).encode(out),
+            Self::InstallSnapshotReply(term, receipt) => (escape(term, 1), receipt).encode(out),
+            Self::TimeoutNow(term) => escape(term, 2).encode(out),
+            Self::SuccessorRequestVote(term, request) => (escape(term, 3), request).encode(out),
+            Self::ReadIndex(term, read) => (escape(term, 4), read).encode(out),
+            Self::ReadIndexReply(term, read, index) => (escape(term, 5), read, index).encode(out),
+            Self::Proposal(term, command) => (escape(term, 6), command).encode(out),
         }
     }
 }

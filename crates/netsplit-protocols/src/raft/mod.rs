@@ -52,6 +52,7 @@ mod about;
 mod append;
 mod cards;
 mod check_quorum;
+mod choices;
 mod client;
 mod commit;
 mod config;
@@ -62,6 +63,7 @@ mod dispatch;
 mod election;
 mod empty_disk;
 mod entry;
+mod flaws;
 mod follower_reads;
 mod forwarding;
 mod health;
@@ -74,7 +76,6 @@ mod members;
 mod membership;
 mod message;
 mod observer;
-mod options;
 mod order_ends;
 mod orders;
 mod pre_vote;
@@ -84,7 +85,6 @@ mod reads;
 mod replication;
 mod requests;
 mod rotation;
-mod rpc;
 mod rules;
 mod send_snapshot;
 mod sequences;
@@ -105,15 +105,15 @@ use netsplit_sim::protocol::Protocol;
 use crate::kit::boots::boots;
 use crate::quorum;
 
-pub use crate::compat::raft::Raft;
 pub use crate::quorum::ServerSet;
 pub(crate) use about::role;
+pub use choices::{Backtracking, ReadMode};
 pub use client::{Client, Pending};
-pub use config::{Backtracking, Config, Flaws, ReadMode};
+pub use config::Config;
 pub use contact::Contact;
 pub use disk::{Disk, Write};
-pub(crate) use disk::{Storage, StorageWrite};
 pub use entry::{Command, Entries, Entry, Payload};
+pub use flaws::Flaws;
 pub use leadership::{Leadership, PendingRead, Progress};
 pub use lease::Lease;
 pub use log::Log;
@@ -121,26 +121,21 @@ pub use message::{
     Answer, AppendEntries, AppendEntriesReply, AppendResult, ClientReply, Message, PreVoteReply, RequestVote,
     RequestVoteReply,
 };
-pub(crate) use options::{Options, Parameters};
-#[doc(hidden)]
-pub use properties::DeployedProperties;
 pub use properties::RaftProperties;
-pub(crate) use rpc::Rpc;
 pub use server::{Role, Server};
 pub use state_machine::StateMachine;
 pub use types::{LogIndex, Round, Serial, Term};
 
-/// The protocol that [`boot`] runs.
-#[doc(hidden)]
+/// The protocol, which [`boot`] starts.
 #[derive(Clone, Copy, Debug)]
-pub enum DeployedRaft {}
+pub enum Raft {}
 
-impl Protocol for DeployedRaft {
-    type Config = Parameters;
-    type Message = Rpc;
-    type Disk = Storage;
+impl Protocol for Raft {
+    type Config = Config;
+    type Message = Message;
+    type Disk = Disk;
     type Server = Server;
     type Client = Client;
 }
 
-boots!(DeployedRaft, watched by DeployedProperties);
+boots!(Raft, watched by RaftProperties);

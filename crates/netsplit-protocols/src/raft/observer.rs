@@ -3,15 +3,13 @@
 use netsplit_sim::id::NodeId;
 use netsplit_sim::world::World;
 
-use super::DeployedRaft;
-use super::config::Config;
-use super::disk::Disk;
+use super::Raft;
 use super::members::Members;
 use super::server::Server;
 use crate::kit::cluster::Cluster;
 
 /// The servers of a run, or of a database in a service map.
-pub(super) type Servers<'a> = &'a dyn Cluster<Config, Server, Disk>;
+pub(super) type Servers<'a> = &'a dyn Cluster<Raft>;
 
 /// The servers with the configuration in which they started.
 #[derive(Clone, Copy)]
@@ -21,7 +19,7 @@ pub(super) struct Observer<'a> {
 }
 
 impl<'a> Observer<'a> {
-    pub(super) fn of(world: &'a World<DeployedRaft>) -> Self {
+    pub(super) fn of(world: &'a World<Raft>) -> Self {
         Self { world, initial: world.config().initial_members() }
     }
 

@@ -6,15 +6,15 @@ use netsplit_sim::note::{Note, node};
 use netsplit_sim::order::{GivenOrder, OrderState};
 use netsplit_sim::world::World;
 
-use super::DeployedRaft;
+use super::Raft;
+use super::choices::Reconfiguration;
 use super::leadership::Leadership;
-use super::options::Reconfiguration;
 use super::orders::order;
 use super::rules;
 use super::server::{Role, Server};
 use super::types::{LogIndex, Term};
 
-pub(super) fn follow(world: &World<DeployedRaft>, given: &GivenOrder, notes: &[Note]) -> OrderState {
+pub(super) fn follow(world: &World<Raft>, given: &GivenOrder, notes: &[Note]) -> OrderState {
     let noted = |rules: &[u16]| {
         notes.iter().copied().find(|note| rules.contains(&note.rule) && note.args[0] == node(given.server))
     };
@@ -41,12 +41,12 @@ pub(super) fn follow(world: &World<DeployedRaft>, given: &GivenOrder, notes: &[N
     next.unwrap_or(given.state)
 }
 
-fn leadership(world: &World<DeployedRaft>, id: NodeId) -> Option<&Leadership> {
+fn leadership(world: &World<Raft>, id: NodeId) -> Option<&Leadership> {
     if let Role::Leader(leadership) = &world.server(id)?.role { Some(leadership) } else { None }
 }
 
 /// The first leader of a later term decides.
-fn end_of_transfer(world: &World<DeployedRaft>, successor: NodeId, term: Term) -> Option<OrderState> {
+fn end_of_transfer(world: &World<Raft>, successor: NodeId, term: Term) -> Option<OrderState> {
     let leads =
         |id: &NodeId| world.server(*id).is_some_and(Server::is_leader) && world.disk(*id).current_term > term;
     let leader = world.topology().servers().find(leads)?;
@@ -54,7 +54,7 @@ fn end_of_transfer(world: &World<DeployedRaft>, successor: NodeId, term: Term) -
 }
 
 /// The committed log decides about the configuration that was appended with this index and term.
-fn end_of_change(world: &World<DeployedRaft>, index: LogIndex, term: Term) -> Option<OrderState> {
+fn end_of_change(world: &World<Raft>, index: LogIndex, term: Term) -> Option<OrderState> {
     let running = world.topology().servers().filter_map(|id| Some((world.server(id)?.commit_index, id)));
     let (committed, id) = running.max()?;
     let log = &world.disk(id).log;
@@ -66,6 +66,5 @@ fn end_of_change(world: &World<DeployedRaft>, index: LogIndex, term: Term) -> Op
         return Some(OrderState::Overwritten);
     }
     let is_joint = log.members_at(committed).is_some_and(|members| members.is_joint());
-    (!is_joint || world.config().options.reconfiguration == Reconfiguration::Explicit)
-        .then_some(OrderState::Done)
+    (!is_joint || world.config().reconfiguration == Reconfiguration::Explicit).then_some(OrderState::Done)
 }

@@ -11,10 +11,10 @@ use netsplit_sim::note::{Note, node};
 use netsplit_sim::time::SimDuration;
 
 use super::about::timer;
+use super::choices::Reconfiguration;
 use super::leadership::Leadership;
 use super::members::Members;
 use super::membership::members;
-use super::options::Reconfiguration;
 use super::quorum::ServerSet;
 use super::rules;
 use super::server::Context;
@@ -119,7 +119,7 @@ impl Server {
             (order::LEAVE_JOINT, _) if !members(ctx).is_joint() => {
                 return Err(rules::REFUSE_ORDER_NOT_JOINT);
             }
-            (order::LEAVE_JOINT, None) if ctx.config.options.reconfiguration == Reconfiguration::Explicit => {
+            (order::LEAVE_JOINT, None) if ctx.config.reconfiguration == Reconfiguration::Explicit => {
                 Goal::Change { wanted: members(ctx).without_outgoing(), promoted: ServerSet::default() }
             }
             _ if members(ctx).is_joint() => return Err(rules::REFUSE_ORDER_JOINT),
@@ -147,7 +147,7 @@ impl Server {
                 let started = Some((Round(leadership.round.0 + 1), ctx.disk().log.last_index()));
                 leadership.duties_mut().task = Some(Task { goal, started });
                 let config = ctx.config;
-                let patience = if ctx.config.options.etcd_timers {
+                let patience = if ctx.config.etcd_timers {
                     config.election_timeout_min
                 } else {
                     config.election_timeout_max
@@ -194,7 +194,7 @@ fn change(
     order: OrderName,
     ctx: &Context<'_>,
 ) -> Result<Goal, Refusal> {
-    let (mut wanted, is_strict) = (members, ctx.config.options.strict_reconfiguration);
+    let (mut wanted, is_strict) = (members, ctx.config.strict_reconfiguration);
     let (is_voter, is_learner) = (wanted.voters.contains(subject), wanted.learners.contains(subject));
     match order {
         order::ADD_LEARNER => require(!is_voter && !is_learner, rules::REFUSE_ORDER_MEMBER),

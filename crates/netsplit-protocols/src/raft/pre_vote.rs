@@ -19,7 +19,7 @@ impl Server {
         self.restart_election_timer(ctx);
         let request = Self::request_vote(ctx.disk().current_term.next(), ctx.disk());
         for peer in Self::other_voters(ctx).without(lost_members(ctx)).iter() {
-            ctx.send(peer, Message::PreVote(request).into());
+            ctx.send(peer, Message::PreVote(request));
         }
         self.count_pre_vote(ctx.me, ctx);
     }
@@ -32,7 +32,7 @@ impl Server {
             Some(Note::new(rules::REFUSE_STALE_TERM, [me, node(from), request.term.0, term.0]))
         } else if self.believes_in_a_leader() {
             Some(Note::new(rules::PRE_VOTE_REFUSE_LEADER, [me, node(from)]))
-        } else if !Self::is_up_to_date(request, ctx.disk(), &ctx.config.options) {
+        } else if !Self::is_up_to_date(request, ctx.disk(), ctx.config.flaws) {
             Some(Note::new(rules::PRE_VOTE_REFUSE_LOG, [me, node(from)]))
         } else {
             None

@@ -5,7 +5,7 @@ use netsplit_sim::describe::value_arg;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::note::{Note, node};
 
-use super::config::ReadMode;
+use super::choices::ReadMode;
 use super::entry::Command;
 use super::leadership::PendingRead;
 use super::lease::shortest_lease;
@@ -50,7 +50,7 @@ impl Server {
 
     /// Gives a read a round of its own, unless reads share them.
     pub(super) fn start_round_for_read(&mut self, ctx: &mut Context<'_>) {
-        if !ctx.config.options.batch_reads {
+        if !ctx.config.batch_reads {
             self.broadcast(ctx);
             self.confirm_leadership(ctx);
         }
@@ -59,7 +59,7 @@ impl Server {
     /// Dissertation §6.4: one round confirms all reads that have accumulated. It starts when no read waits for an
     /// earlier one.
     pub(super) fn start_round_for_waiting_reads(&mut self, ctx: &mut Context<'_>) {
-        if ctx.config.options.batch_reads
+        if ctx.config.batch_reads
             && let Role::Leader(leadership) = &mut self.role
             && leadership.round_of_oldest_read() > Some(leadership.round)
         {
@@ -112,7 +112,7 @@ impl Server {
         ctx.note(Note::new(rule, values));
         let PendingRead { process, serial, .. } = *read;
         let reply = ClientReply { process, serial, answer: Answer::Done(value) };
-        ctx.send(read.client, Message::ClientReply(reply).into());
+        ctx.send(read.client, Message::ClientReply(reply));
     }
 
     /// Dissertation §6.4.1: whether no other leader can have been elected by now. A TimeoutNow may arrive at any
@@ -120,7 +120,7 @@ impl Server {
     pub(super) fn holds_lease(&self, ctx: &Context<'_>) -> bool {
         let Role::Leader(leadership) = &self.role else { return false };
         let is_given_up = leadership.duties().is_some_and(|duties| duties.has_sent_timeout_now)
-            && !ctx.config.options.lease_outlives_transfer;
+            && !ctx.config.flaws.lease_outlives_transfer;
         !is_given_up
             && self.has_committed_in_its_term(ctx)
             && leadership.lease.holds(ctx.now(), shortest_lease(ctx))

@@ -4,7 +4,7 @@ use netsplit_sim::id::NodeId;
 use netsplit_sim::note::{Note, node};
 
 use super::about::timer;
-use super::config::{Backtracking, ReadMode};
+use super::choices::{Backtracking, ReadMode};
 use super::disk::Write;
 use super::empty_disk::lost_members;
 use super::entry::{Entries, Entry, Payload};
@@ -109,7 +109,7 @@ impl Server {
     /// §5.3: a command from a client becomes an entry of the leader's log.
     pub(super) fn append_to_own_log(payload: Payload, ctx: &mut Context<'_>) -> LogIndex {
         let entry = Entry { term: ctx.disk().current_term, payload };
-        ctx.persist(Write::Append(Entries::new([entry].into_iter())).into());
+        ctx.persist(Write::Append(Entries::new([entry].into_iter())));
         ctx.disk().log.last_index()
     }
 
@@ -172,7 +172,7 @@ impl Server {
         ctx.note(Note::new(rules::ACKNOWLEDGED, [node(ctx.me), node(from), index.0]));
         self.advance_commit_index(ctx);
         // With forwarding, a commit is announced at once, but a follower with entries in flight has missed that.
-        let is_due = if ctx.config.options.forward_writes {
+        let is_due = if ctx.config.forward_writes {
             self.commit_index == committed && (goes_on || was_behind_commit)
         } else {
             goes_on

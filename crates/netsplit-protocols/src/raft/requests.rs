@@ -4,7 +4,7 @@ use netsplit_sim::history::Function;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::note::{Note, node};
 
-use super::config::ReadMode;
+use super::choices::ReadMode;
 use super::entry::{Command, Payload};
 use super::membership::Seat;
 use super::message::{Answer, ClientReply, Message};
@@ -30,7 +30,7 @@ impl Server {
 
     /// §8: a server that is not the leader redirects the client to the leader, if it knows one.
     pub(super) fn redirect(&mut self, client: NodeId, command: &Command, ctx: &mut Context<'_>) {
-        if ctx.config.options.forward_writes {
+        if ctx.config.forward_writes {
             return self.forward(client, *command, ctx);
         }
         let me = node(ctx.me);
@@ -85,7 +85,7 @@ impl Server {
         let Command { process, serial, .. } = *command;
         // A follower that has forwarded the command finds the outcome in its own log.
         if client.is_client() {
-            ctx.send(client, Message::ClientReply(ClientReply { process, serial, answer }).into());
+            ctx.send(client, Message::ClientReply(ClientReply { process, serial, answer }));
         }
     }
 }

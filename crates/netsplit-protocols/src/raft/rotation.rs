@@ -4,21 +4,21 @@
 use netsplit_sim::id::NodeId;
 use netsplit_sim::time::SimDuration;
 
+use super::choices::ClientRouting;
 use super::client::Context;
-use super::options::ClientRouting;
 use super::types::Serial;
 
 /// `defaultBackoffWaitBetween`: the pause before another endpoint is tried.
 pub(super) const BACKOFF: SimDuration = SimDuration::from_millis(25);
 
 pub(super) fn rotates(ctx: &Context<'_>) -> bool {
-    ctx.config.options.client_routing != ClientRouting::Leader
+    ctx.config.client_routing != ClientRouting::Leader
 }
 
 /// The servers that this client knows. A region without servers uses those of the others.
 fn endpoints(ctx: &Context<'_>) -> impl Iterator<Item = NodeId> + Clone {
     let is_local = |id: &NodeId| ctx.regions().of(*id) == ctx.regions().of(ctx.place());
-    let stays_local = ctx.config.options.client_routing == ClientRouting::LocalRoundRobin
+    let stays_local = ctx.config.client_routing == ClientRouting::LocalRoundRobin
         && ctx.topology.servers().any(|id| is_local(&id));
     ctx.topology.servers().filter(move |id| !stays_local || is_local(id))
 }

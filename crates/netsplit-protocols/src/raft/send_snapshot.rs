@@ -7,7 +7,7 @@ use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::note::{Note, node};
 
-use super::rpc::{Chunk, Extra, Receipt, Rpc};
+use super::message::{Chunk, Message, Receipt};
 use super::rules;
 use super::server::Context;
 use super::server::{Role, Server};
@@ -40,13 +40,10 @@ impl Server {
             upload.snapshot = latest;
         }
         let Upload { snapshot, offset } = upload.clone();
-        let length = if is_waiting {
-            0
-        } else {
-            ctx.config.options.snapshot_chunk.min(snapshot.bytes.saturating_sub(offset))
-        };
-        let chunk = Extra::InstallSnapshot(Chunk { snapshot, offset, length, round });
-        Self::send_as_leader(to, Rpc::Extra(ctx.disk().current_term, chunk), ctx);
+        let length =
+            if is_waiting { 0 } else { ctx.config.snapshot_chunk.min(snapshot.bytes.saturating_sub(offset)) };
+        let chunk = Chunk { snapshot, offset, length, round };
+        Self::send_as_leader(to, Message::InstallSnapshot(ctx.disk().current_term, chunk), ctx);
     }
 
     /// Continues where the follower says that it is: after the last chunk, or before it if the reply to a later

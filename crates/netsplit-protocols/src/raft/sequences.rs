@@ -3,12 +3,12 @@
 use netsplit_sim::describe::sequence_facts::{Clocks, ConsensusFacts, SequenceFacts};
 
 use super::about::timer;
-use super::config::ReadMode;
+use super::choices::{FollowerReads, ReadMode};
+use super::config::Config;
 use super::message::kind;
-use super::options::{FollowerReads, Options};
 use super::rules;
 
-pub(super) fn facts(options: &Options, read_mode: ReadMode) -> SequenceFacts {
+pub(super) fn facts(config: &Config) -> SequenceFacts {
     SequenceFacts {
         timers: &[
             ("election", timer::ELECTION),
@@ -64,7 +64,7 @@ pub(super) fn facts(options: &Options, read_mode: ReadMode) -> SequenceFacts {
         ],
         repairs_late: false,
         own_limits: &[rules::REFUSE_ORDER_BUSY],
-        clocks: Clocks::of_servers_if(read_mode == ReadMode::Lease),
+        clocks: Clocks::of_servers_if(config.read_mode == ReadMode::Lease),
         script: None,
         consensus: Some(ConsensusFacts {
             epoch: "term",
@@ -80,8 +80,8 @@ pub(super) fn facts(options: &Options, read_mode: ReadMode) -> SequenceFacts {
             reproposal: None,
             election_section: "§5.2",
             leader_section: "§5.3",
-            followers_take_writes: options.forward_writes,
-            followers_take_reads: options.forward_writes || options.follower_reads != FollowerReads::Redirect,
+            followers_take_writes: config.forward_writes,
+            followers_take_reads: config.forward_writes || config.follower_reads != FollowerReads::Redirect,
         }),
     }
 }

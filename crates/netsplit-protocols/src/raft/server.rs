@@ -11,9 +11,9 @@ use netsplit_sim::id::NodeId;
 use netsplit_sim::note::{Note, node};
 use netsplit_sim::time::SimDuration;
 
-use super::DeployedRaft;
+use super::Raft;
 use super::about::timer;
-use super::config::ReadMode;
+use super::choices::ReadMode;
 use super::contact::Contact;
 
 use super::disk::Write;
@@ -27,12 +27,11 @@ use super::membership::{Seat, members};
 use super::message::Message;
 use super::orders::AT_ONCE;
 use super::quorum::ServerSet;
-use super::rpc::Rpc;
 use super::rules;
 use super::state_machine::StateMachine;
 use super::types::{LogIndex, Term};
 
-pub(super) type Context<'a> = ServerContext<'a, DeployedRaft>;
+pub(super) type Context<'a> = ServerContext<'a, Raft>;
 
 /// Purposes of random draws.
 const ELECTION_TIMEOUT_DRAW: u8 = 0;
@@ -131,9 +130,9 @@ impl Server {
     /// §5.2: when servers start up, they begin as followers.
     fn start(&mut self, ctx: &mut Context<'_>) {
         if ctx.config.flaws.vote_not_persisted && ctx.disk().voted_for.is_some() {
-            ctx.persist(Write::Vote(None).into());
+            ctx.persist(Write::Vote(None));
         }
-        let votes_at_once = ctx.config.options.vote_at_start && ctx.config.read_mode != ReadMode::Lease;
+        let votes_at_once = ctx.config.vote_at_start && ctx.config.read_mode != ReadMode::Lease;
         if ctx.config.disregards_request_vote() && !votes_at_once && first_leader(ctx).is_none() {
             // The server may have heard from a leader just before the crash, and a lease may depend on that.
             self.note_leader_is_near(ctx);
@@ -161,8 +160,8 @@ impl Server {
         ctx.note(Note::new(rules::ADOPT_TERM, [node(ctx.me), node(from), term.0, current.0]));
         self.become_follower(current, ctx);
         self.leader = None;
-        ctx.persist(Write::Term(term).into());
-        if ctx.config.options.etcd_timers {
+        ctx.persist(Write::Term(term));
+        if ctx.config.etcd_timers {
             // So a candidate that cannot win delays those that can.
             self.restart_election_timer(ctx);
         }
@@ -178,7 +177,7 @@ impl Server {
             Role::Leader(leadership) => {
                 let unanswered = leadership.unanswered();
                 ctx.note(Note::new(rules::STEP_DOWN, [node(ctx.me), term.0, unanswered]));
-                if ctx.config.options.forward_writes {
+                if ctx.config.forward_writes {
                     self.forwarding
                         .waiting
                         .extend(leadership.waiting.into_iter().filter(|(_, from)| from.is_client()));
@@ -249,11 +248,11 @@ impl Server {
 
     /// Figure 2: persistent state is updated on stable storage before responding, so a reply waits until all
     /// earlier writes are durable.
-    pub(super) fn reply(to: NodeId, message: impl Into<Rpc>, ctx: &mut Context<'_>) {
+    pub(super) fn reply(to: NodeId, message: Message, ctx: &mut Context<'_>) {
         if ctx.config.flaws.reply_before_durable {
-            ctx.send(to, message.into());
+            ctx.send(to, message);
         } else {
-            ctx.send_after_sync(to, message.into());
+            ctx.send_after_sync(to, message);
         }
     }
 
@@ -270,7 +269,7 @@ impl Server {
 /// etcd requires five ticks in a timeout, and a lease needs timers that never expire early.
 fn tick_phase(ctx: &mut Context<'_>) -> Option<u64> {
     let (config, tick) = (ctx.config, ctx.config.heartbeat_interval.0);
-    let ticks = ctx.config.options.etcd_timers
+    let ticks = ctx.config.etcd_timers
         && config.election_timeout_min.0 >= 5 * tick
         && config.read_mode != ReadMode::Lease;
     ticks.then(|| ctx.draw(TICK_DRAW).below(tick))

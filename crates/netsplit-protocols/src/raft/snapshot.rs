@@ -7,7 +7,7 @@ use netsplit_sim::footprint::Footprint;
 use netsplit_sim::note::{Note, node};
 
 use super::about::timer;
-use super::disk::StorageWrite;
+use super::disk::Write;
 use super::members::Members;
 use super::orders::AT_ONCE;
 use super::rules;
@@ -40,7 +40,7 @@ impl Server {
 
     /// A snapshot is taken in an event of its own, so that the properties see every entry that was applied.
     pub(super) fn snapshot_if_due(&self, ctx: &mut Context<'_>) {
-        let threshold = ctx.config.options.snapshot_threshold;
+        let threshold = ctx.config.snapshot_threshold;
         if threshold > 0 && self.applied_since_snapshot(ctx) >= threshold {
             ctx.set_timer(timer::SNAPSHOT, AT_ONCE);
         }
@@ -52,12 +52,12 @@ impl Server {
         let index = state.last_applied();
         // With a flaw, a conflict may have deleted applied entries.
         let Some((term, hash)) = log.term_at(index).zip(log.hash_at(index)) else { return };
-        if ctx.config.options.snapshot_without_sessions {
+        if ctx.config.flaws.snapshot_without_sessions {
             state.forget_sessions();
         }
-        let bytes = METADATA + state.bytes() + ctx.config.options.snapshot_size;
+        let bytes = METADATA + state.bytes() + ctx.config.snapshot_size;
         let snapshot = Snapshot { index, term, hash, members: log.members_at(index), state, bytes };
-        ctx.persist(StorageWrite::Snapshot(Arc::new(snapshot), ctx.config.options.trailing_entries));
+        ctx.persist(Write::Snapshot(Arc::new(snapshot), ctx.config.trailing_entries));
         ctx.note(Note::new(rules::TAKE_SNAPSHOT, [node(ctx.me), index.0, ctx.disk().log.base().next().0]));
     }
 }

@@ -5,8 +5,8 @@ use netsplit_sim::note::{Note, node};
 
 use super::leadership::Leadership;
 use super::membership::Seat;
+use super::message::Message;
 use super::orders::{Goal, Task};
-use super::rpc::{Extra, Rpc};
 use super::rules;
 use super::server::Context;
 use super::server::{Role, Server};
@@ -39,14 +39,14 @@ impl Server {
         duties.task = duties.task.map(|task| Task { goal: Goal::AwaitElection(to), ..task });
         duties.has_sent_timeout_now = true;
         ctx.note(Note::new(rules::SEND_TIMEOUT_NOW, [node(ctx.me), node(to)]));
-        ctx.send(to, Rpc::Extra(ctx.disk().current_term, Extra::TimeoutNow));
+        ctx.send(to, Message::TimeoutNow(ctx.disk().current_term));
     }
 
     /// TimeoutNow, receiver: starts an election at once. It skips PreVote, which would fail while the leader lives.
     pub(super) fn on_timeout_now(&mut self, from: NodeId, term: Term, ctx: &mut Context<'_>) {
         if term == ctx.disk().current_term && self.seat == Seat::Voter && !self.is_leader() {
             ctx.note(Note::new(rules::TAKE_OVER, [node(ctx.me), node(from), term.next().0]));
-            self.campaign(|request| Rpc::Extra(request.term, Extra::RequestVote(request)), ctx);
+            self.campaign(|request| Message::SuccessorRequestVote(request.term, request), ctx);
         }
     }
 }

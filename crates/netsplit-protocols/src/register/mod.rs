@@ -72,8 +72,6 @@ use netsplit_sim::protocol::Protocol;
 
 use crate::kit::boots::boots;
 
-#[expect(deprecated)]
-pub use crate::compat::{Office, Told};
 pub use client::{Client, LastResponse, Pending};
 pub use config::{Config, Design, Flaws};
 pub use coordination::{Coordination, Phase};

@@ -12,9 +12,9 @@ use netsplit_sim::describe::{
 use netsplit_sim::history::Function;
 use netsplit_words::word;
 
+use super::role::ScriptRole;
 use super::sequences::{self, InSequence};
 use super::{Config, Scripted, known, text_of};
-use crate::compat::ScriptRole;
 use crate::kit::prelude::*;
 
 /// Runs while a client waits.

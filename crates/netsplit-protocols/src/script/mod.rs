@@ -19,6 +19,7 @@ mod known;
 mod labels;
 mod plot;
 mod properties;
+mod role;
 mod scene;
 mod sequences;
 mod server;

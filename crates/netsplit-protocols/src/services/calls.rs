@@ -22,8 +22,8 @@ use super::meter::Flow;
 use super::retries::{Tokens, backoff};
 use super::traces::span_ids;
 use super::{Context, purpose};
-use crate::quorum_replication::DeployedQuorums;
-use crate::raft::DeployedRaft;
+use crate::quorum_replication::QuorumReplication;
+use crate::raft::Raft;
 
 /// The calls that an instance has made and that have not ended.
 #[derive(Clone, Debug, Encode, Footprint)]
@@ -214,8 +214,8 @@ impl Instance {
                 Request { time_left: request.time_left.map(|_| ends.since(self.agenda.now())), ..request };
             match self.target(edge, ctx.config).1.replication {
                 Replication::Async => ctx.send(to, Message::Request(request)),
-                Replication::Raft => self.ask_cluster::<DeployedRaft>(edge, to, &request, ctx),
-                Replication::Quorum => self.ask_cluster::<DeployedQuorums>(edge, to, &request, ctx),
+                Replication::Raft => self.ask_cluster::<Raft>(edge, to, &request, ctx),
+                Replication::Quorum => self.ask_cluster::<QuorumReplication>(edge, to, &request, ctx),
             }
         }
     }
@@ -269,8 +269,8 @@ impl Instance {
         self.agenda.cancel(attempt.timeout);
         self.balancer.on_ended(to, edge, now);
         self.move_on(number, ctx.config);
-        self.abandon::<DeployedRaft>(number, ctx);
-        self.abandon::<DeployedQuorums>(number, ctx);
+        self.abandon::<Raft>(number, ctx);
+        self.abandon::<QuorumReplication>(number, ctx);
         let policy = self.policy(edge, ctx);
         let state = self.calls.edge(edge);
         if attempt.is_connected {

@@ -22,8 +22,8 @@ use super::disk::Disk;
 use super::instance::Instance;
 use super::message::{Message, Request, Status};
 use super::{Context, Services, purpose};
-use crate::quorum_replication::DeployedQuorums;
-use crate::raft::{self, DeployedRaft};
+use crate::quorum_replication::QuorumReplication;
+use crate::raft::{self, Raft};
 
 /// The clients that one caller may run. Their addresses must stay below those of the kernel's users.
 const CLIENTS: u16 = 160;
@@ -93,8 +93,8 @@ macro_rules! hosted {
     };
 }
 
-hosted!(DeployedRaft, raft, Message::Raft, Task::RaftTimer, needs_server: false, |_| Vec::new(), role_of_raft);
-hosted!(DeployedQuorums, quorum, Message::Quorum, Task::QuorumTimer, needs_server: true, majorities, |_| role::REPLICA);
+hosted!(Raft, raft, Message::Raft, Task::RaftTimer, needs_server: false, |_| Vec::new(), role_of_raft);
+hosted!(QuorumReplication, quorum, Message::Quorum, Task::QuorumTimer, needs_server: true, majorities, |_| role::REPLICA);
 
 fn role_of_raft(own: u16) -> u16 {
     match own {

@@ -1,13 +1,14 @@
 //! Checks each cluster behind a database for the properties of its own protocol.
 
-use std::borrow::Borrow;
 use std::collections::BTreeMap;
 
+use netsplit_sim::clock::LocalTime;
 use netsplit_sim::context::guest::Contains;
 use netsplit_sim::describe::{About, Describe, Violation};
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::{NodeId, Topology};
 use netsplit_sim::note::{self, Note, node};
+use netsplit_sim::property::Properties;
 use netsplit_sim::world::World;
 
 use super::Services;
@@ -16,8 +17,8 @@ use super::cluster::Hosted;
 use super::disk::Disk;
 use crate::kit::cluster::Cluster;
 use crate::kit::findings::Report;
-use crate::quorum_replication::{DeployedQuorums, QuorumProperties};
-use crate::raft::{DeployedRaft, RaftProperties};
+use crate::quorum_replication::{QuorumProperties, QuorumReplication};
+use crate::raft::{Raft, RaftProperties};
 
 /// The observer of each shard, by its first server.
 #[derive(Clone, Debug, Default, Footprint)]
@@ -31,12 +32,13 @@ impl ClusterProperties {
     pub(super) fn check(&mut self, world: &World<Services>, id: NodeId, report: &mut Report<'_>) {
         let (members, position) = world.config().shard_of(id);
         let (guest, mut found) = (NodeId::server(position), Vec::new());
-        let about = if let Some(shard) = Shard::<DeployedRaft>::new(world, members) {
-            shard.observer(&mut self.raft, RaftProperties::of_voters).check(&shard, guest, &mut found);
-            DeployedRaft::about()
-        } else if let Some(shard) = Shard::<DeployedQuorums>::new(world, members) {
-            shard.observer(&mut self.quorum, QuorumProperties::of_servers).check(&shard, guest, &mut found);
-            DeployedQuorums::about()
+        let about = if let Some(shard) = Shard::<Raft>::new(world, members) {
+            shard.observer(&mut self.raft).check(&shard, guest, &mut found);
+            Raft::about()
+        } else if let Some(shard) = Shard::<QuorumReplication>::new(world, members) {
+            // Nothing expires in a map's store, so its clocks do not matter.
+            shard.observer(&mut self.quorum).check(&shard, |_| LocalTime(0), guest, &mut found);
+            QuorumReplication::about()
         } else {
             return;
         };
@@ -75,8 +77,8 @@ where
         Some(Self { world, members, config: Q::configs(wiring)?.everybody() })
     }
 
-    fn observer<'o, O>(&self, observers: &'o mut BTreeMap<NodeId, O>, new: fn(Topology) -> O) -> &'o mut O {
-        observers.entry(self.members[0]).or_insert_with(|| new(self.topology()))
+    fn observer<'o, O: Properties<Q>>(&self, observers: &'o mut BTreeMap<NodeId, O>) -> &'o mut O {
+        observers.entry(self.members[0]).or_insert_with(|| O::new(self.config, self.topology()))
     }
 
     fn topology(&self) -> Topology {
@@ -88,29 +90,28 @@ where
     }
 }
 
-impl<Q, Config, Contents> Cluster<Config, Q::Server, Contents> for Shard<'_, Q>
+impl<Q: Hosted> Cluster<Q> for Shard<'_, Q>
 where
-    Q: Hosted<Config: Borrow<Config>, Disk: Borrow<Contents>>,
     Disk: Contains<Q::Disk>,
 {
     fn topology(&self) -> Topology {
         self.topology()
     }
 
-    fn config(&self) -> &Config {
-        self.config.borrow()
+    fn config(&self) -> &Q::Config {
+        self.config
     }
 
     fn server(&self, id: NodeId) -> Option<&Q::Server> {
         Q::server_in(self.world.server(self.host(id))?)
     }
 
-    fn disk(&self, id: NodeId) -> &Contents {
-        self.world.disk(self.host(id)).part().borrow()
+    fn disk(&self, id: NodeId) -> &Q::Disk {
+        self.world.disk(self.host(id)).part()
     }
 
-    fn durable(&self, id: NodeId) -> &Contents {
-        self.world.durable(self.host(id)).part().borrow()
+    fn durable(&self, id: NodeId) -> &Q::Disk {
+        self.world.durable(self.host(id)).part()
     }
 
     fn incarnation(&self, id: NodeId) -> u32 {

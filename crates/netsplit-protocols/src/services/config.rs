@@ -12,8 +12,8 @@ use netsplit_words::say;
 
 use super::routing::Ring;
 use super::{cluster, graph};
-use crate::quorum_replication::DeployedQuorums;
-use crate::raft::DeployedRaft;
+use crate::quorum_replication::QuorumReplication;
+use crate::raft::Raft;
 
 /// The keys that ranges divide if no load says how many there are.
 const USUAL_KEYS: u32 = 100;
@@ -42,8 +42,8 @@ pub(super) struct Wiring {
     /// The server of the log that a view follows.
     pub(super) log: Option<NodeId>,
     pub(super) ring: Ring,
-    pub(super) raft: Option<Configs<DeployedRaft>>,
-    pub(super) quorum: Option<Configs<DeployedQuorums>>,
+    pub(super) raft: Option<Configs<Raft>>,
+    pub(super) quorum: Option<Configs<QuorumReplication>>,
 }
 
 impl Config {

@@ -24,8 +24,8 @@ use super::message::{Message, Status};
 use super::user::User;
 use super::{Services, cluster, graph, traces};
 use crate::kit::shown::{field, shown_operation};
-use crate::quorum_replication::DeployedQuorums;
-use crate::raft::DeployedRaft;
+use crate::quorum_replication::QuorumReplication;
+use crate::raft::Raft;
 
 impl Describe for Services {
     fn about() -> &'static About {
@@ -65,8 +65,8 @@ impl Describe for Services {
     ) -> NodeView {
         let raft = up.and_then(|up| up.raft.server.as_deref());
         let quorum = up.and_then(|up| up.quorum.server.as_deref());
-        let guest = cluster::view::<DeployedRaft>(config, id, raft, disk, window)
-            .or_else(|| cluster::view::<DeployedQuorums>(config, id, quorum, disk, window));
+        let guest = cluster::view::<Raft>(config, id, raft, disk, window)
+            .or_else(|| cluster::view::<QuorumReplication>(config, id, quorum, disk, window));
         let own = || NodeView {
             fields: up.map(|up| fields(up, config, disk.live)).unwrap_or_default(),
             ..NodeView::default()
@@ -92,10 +92,10 @@ impl Describe for Services {
         let kind = message.kind();
         let title = match message {
             Message::Raft(envelope) => {
-                return MessageView { kind, ..DeployedRaft::message(&envelope.message) };
+                return MessageView { kind, ..Raft::message(&envelope.message) };
             }
             Message::Quorum(envelope) => {
-                return MessageView { kind, ..DeployedQuorums::message(&envelope.message) };
+                return MessageView { kind, ..QuorumReplication::message(&envelope.message) };
             }
             Message::Request(request) => {
                 say!(

@@ -34,7 +34,7 @@ pub struct Disk {
     /// A log's writes, each as its key and value.
     pub(super) events: CowVec<(u32, Value)>,
     pub(super) snapshot: Rc<Projection>,
-    raft: raft::Storage,
+    raft: raft::Disk,
     quorum: quorum_replication::Kept,
     /// At a replica of a broker, the positions of the jobs that need no further delivery.
     #[encode(unless_default)]
@@ -72,7 +72,7 @@ pub enum Write {
     },
     Append(u32, Value),
     Snapshot(Rc<Projection>),
-    Raft(raft::StorageWrite),
+    Raft(raft::Write),
     Quorum(quorum_replication::Write),
     /// An event, for this many subscribers.
     Publish(Request, u8),
@@ -133,16 +133,16 @@ impl protocol::Disk for Disk {
     }
 }
 
-impl Contains<raft::Storage> for Disk {
-    fn part(&self) -> &raft::Storage {
+impl Contains<raft::Disk> for Disk {
+    fn part(&self) -> &raft::Disk {
         &self.raft
     }
 
-    fn part_mut(&mut self) -> &mut raft::Storage {
+    fn part_mut(&mut self) -> &mut raft::Disk {
         &mut self.raft
     }
 
-    fn wrap(write: raft::StorageWrite) -> Write {
+    fn wrap(write: raft::Write) -> Write {
         Write::Raft(write)
     }
 }

@@ -27,8 +27,8 @@ use super::meter::Meter;
 use super::mirror::{self, Mirror};
 use super::queue::Queue;
 use super::{Context, Services, purpose};
-use crate::quorum_replication::{self, DeployedQuorums};
-use crate::raft::{self, DeployedRaft};
+use crate::quorum_replication::{self, QuorumReplication};
+use crate::raft::{self, Raft};
 
 /// The volatile state. The fields for other kinds of parts stay empty.
 #[derive(Clone, Encode, Footprint)]
@@ -101,8 +101,8 @@ impl Server<Services> for Instance {
             Message::Mirror(message) => self.on_mirroring(from, message, ctx),
             Message::Fetch(position) => self.on_fetch(from, position, ctx),
             Message::Events(events) => self.on_events(events, ctx),
-            Message::Raft(envelope) => self.on_envelope::<DeployedRaft>(from, &envelope, ctx),
-            Message::Quorum(envelope) => self.on_envelope::<DeployedQuorums>(from, &envelope, ctx),
+            Message::Raft(envelope) => self.on_envelope::<Raft>(from, &envelope, ctx),
+            Message::Quorum(envelope) => self.on_envelope::<QuorumReplication>(from, &envelope, ctx),
         }
         self.end_handler(ctx);
     }
@@ -149,8 +149,8 @@ impl Server<Services> for Instance {
         self.begin_handler(ctx);
         self.confirm_charges(ctx);
         self.confirm_writes(ctx);
-        self.guest_durable::<DeployedRaft>(ctx);
-        self.guest_durable::<DeployedQuorums>(ctx);
+        self.guest_durable::<Raft>(ctx);
+        self.guest_durable::<QuorumReplication>(ctx);
         self.end_handler(ctx);
     }
 }
@@ -185,8 +185,8 @@ impl Instance {
             Kind::Balancer | Kind::Gateway => self.balancer = Balancer::new(self.part, ctx.config),
             Kind::Limiter => self.bucket = Bucket::new(settings, is_restart),
             Kind::Database if settings.is_cluster() => {
-                self.start_guest::<DeployedRaft>(ctx);
-                self.start_guest::<DeployedQuorums>(ctx);
+                self.start_guest::<Raft>(ctx);
+                self.start_guest::<QuorumReplication>(ctx);
             }
             Kind::Database => self.start_replica(is_restart, ctx),
             // Gossip decides which jobs a replica delivers.
@@ -231,8 +231,8 @@ impl Instance {
             Task::Visible(attempt) => self.on_visible(attempt, ctx),
             Task::Applied => self.on_applied(ctx),
             Task::Started(call, instances) => self.on_started(call, instances),
-            Task::RaftTimer(guest, timer) => self.guest_timer::<DeployedRaft>(guest, timer, ctx),
-            Task::QuorumTimer(guest, timer) => self.guest_timer::<DeployedQuorums>(guest, timer, ctx),
+            Task::RaftTimer(guest, timer) => self.guest_timer::<Raft>(guest, timer, ctx),
+            Task::QuorumTimer(guest, timer) => self.guest_timer::<QuorumReplication>(guest, timer, ctx),
             Task::Every(routine) => {
                 match routine {
                     Routine::CheckHealth => self.check_health(ctx),

@@ -34,9 +34,9 @@ pub enum Message {
     /// Some of those events.
     Events(Rc<Events>),
     /// To, from or within a Raft cluster.
-    Raft(Rc<Envelope<raft::Rpc>>),
+    Raft(Rc<Envelope<raft::Message>>),
     /// The same for quorum replication.
-    Quorum(Rc<Envelope<quorum_replication::Rpc>>),
+    Quorum(Rc<Envelope<quorum_replication::Message>>),
     /// Between the replicas of a queue or topic.
     Mirror(Mirroring),
 }

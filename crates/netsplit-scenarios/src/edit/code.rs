@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_checkers::model::Model;
 use netsplit_protocols::script;
-use netsplit_sim::compat::conventions;
 use netsplit_sim::describe::ParamValue;
+use netsplit_sim::describe::conventions;
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::latency::Delay;

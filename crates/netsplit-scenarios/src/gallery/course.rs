@@ -2,9 +2,6 @@
 
 use netsplit_words::word;
 
-#[expect(deprecated)]
-pub use crate::compat::deprecated::CHAPTERS;
-
 /// The chapters, each with the topics that lessons and scenarios name.
 pub const ALL_CHAPTERS: &[(&str, &[&str])] = &[
     (word!("Basics"), &["Start here", "Basics", "Fallacies"]),

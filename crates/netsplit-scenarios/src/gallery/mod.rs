@@ -9,6 +9,7 @@ pub mod experiment;
 pub mod lab_control;
 #[doc(hidden)]
 pub mod labs;
+mod origin;
 #[doc(hidden)]
 pub mod ranking;
 pub mod search;

@@ -1,8 +1,5 @@
 //! Keyword search for scenarios and lessons, including common terms that their titles do not contain.
 
-#[expect(deprecated)]
-pub use crate::compat::deprecated::Wanted;
-
 /// The synonyms for the scenario or lesson with this name.
 pub fn also_called(name: &str) -> impl Iterator<Item = &'static str> {
     let means = move |known: &str| known == name || (known.ends_with('/') && name.starts_with(known));

@@ -47,9 +47,6 @@ use crate::document::error::OpenError;
 pub use content::{Block, Goal, Lesson, Predict, Question, Span};
 pub use control::Control;
 
-#[expect(deprecated)]
-pub use crate::compat::deprecated::{deed, may};
-
 /// A lesson as listed in the gallery.
 #[derive(Debug)]
 pub struct LessonItem {

@@ -24,9 +24,6 @@ use crate::link::fragment::{Fragment, Source};
 use crate::open::open;
 use crate::pausing::finish;
 
-#[expect(deprecated)]
-pub use crate::compat::deprecated::Asked;
-
 /// The result for one goal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Checked {

@@ -74,10 +74,10 @@ macro_rules! protocols {
 
 // The protocol of a lab has a split of its own, since every visitor of that lab waits for it.
 protocols! {
-    raft: raft::DeployedRaft, "raft", 2, |_| Model::CasRegister;
+    raft: raft::Raft, "raft", 2, |_| Model::CasRegister;
     protocols: multi_paxos::MultiPaxos, "multi-paxos", 1, |_| Model::CasRegister;
     register: register::Register, "register", 2, register::model;
-    quorums: quorum_replication::DeployedQuorums, "quorum-replication", 2, quorum_replication::model;
+    quorums: quorum_replication::QuorumReplication, "quorum-replication", 2, quorum_replication::model;
     protocols: pbft::Pbft, "pbft", 1, |_| Model::CasRegister;
     protocols: gossip::Gossip, "gossip", 1, |_| Model::Register;
     script: script::Scripted, netsplit_protocols::script::NAME, 1, script::model, with_texts(script::TEXTS);

@@ -3,7 +3,7 @@
 use netsplit_checkers::model::Model;
 use netsplit_checkers::verdict::Consistency;
 use netsplit_protocols::quorum_replication::level::{Level, always_overlap};
-use netsplit_protocols::quorum_replication::{DeployedQuorums, replication_factors};
+use netsplit_protocols::quorum_replication::{QuorumReplication, replication_factors};
 use netsplit_sim::conditions::system_model::Delivery::FairLossy;
 use netsplit_sim::conditions::system_model::Failures::CrashRecovery;
 use netsplit_sim::conditions::system_model::Timing::{Asynchronous, PartiallySynchronous};
@@ -47,7 +47,7 @@ fn tolerance(record: &RunRecord) -> Tolerance {
 fn changes_safely(record: &RunRecord) -> bool {
     let names = record.script.iter().filter_map(|entry| match entry.what {
         Intervention::Order(_, order) => {
-            Some(DeployedQuorums::about().orders.get(usize::from(order.0))?.name)
+            Some(QuorumReplication::about().orders.get(usize::from(order.0))?.name)
         }
         _ => None,
     });
@@ -59,7 +59,7 @@ fn changes_safely(record: &RunRecord) -> bool {
 
 /// Whether every client's read level meets every client's write level. `None` if the settings are invalid.
 fn levels_overlap(record: &RunRecord) -> Option<bool> {
-    let (scenario, about) = (&record.scenario, DeployedQuorums::about());
+    let (scenario, about) = (&record.scenario, QuorumReplication::about());
     let mut shared = about.settings(&scenario.params, &scenario.flaws).ok()?;
     for rollout in &scenario.rollouts {
         about.roll_out(&mut shared, &rollout.nodes, &rollout.params).ok()?;

@@ -1,6 +1,7 @@
 //! A protocol's self-description: plain values that let a page, a terminal or a document present any protocol
 //! without knowing it.
 
+pub mod conventions;
 #[doc(hidden)]
 pub mod display;
 mod event_sentences;
@@ -31,7 +32,6 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use self::state_facts::{ServerFacts, SideFacts};
 use crate::bounded::one_of;
-use crate::compat::conventions;
 use crate::history::Function;
 use crate::id::{MessageId, NodeId, OrderName, Topology};
 use crate::note::Note;
@@ -42,8 +42,6 @@ use crate::time::SimTime;
 use crate::transitions::Transitions;
 use crate::world::World;
 
-#[expect(deprecated)]
-pub use crate::compat::Part;
 pub use facts::{Facts, LogKind};
 #[doc(hidden)]
 pub use netsplit_words::{argument, names_what_it_gets, takes_nothing};

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use super::{LogPanel, NodeView, Panel, SideView};
-use crate::compat::conventions;
+use crate::describe::conventions;
 use crate::history::Operation;
 use crate::id::NodeId;
 use crate::run::Run;
@@ -115,7 +115,7 @@ impl OnlyValue {
 impl ServerFacts {
     /// The facts that the texts of a view suggest.
     pub fn of_view(id: NodeId, view: &NodeView) -> Self {
-        crate::compat::conventions::server_facts(id, view)
+        crate::describe::conventions::server_facts(id, view)
     }
 
     /// The facts of a server that marks only its own log. `kind` is asked about each index that the view shows.

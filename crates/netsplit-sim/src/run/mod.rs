@@ -10,7 +10,7 @@ use netsplit_words::say;
 use thiserror::Error;
 
 use crate::clock::LocalTime;
-use crate::compat::conventions;
+use crate::describe::conventions;
 use crate::describe::graph::MapRun;
 use crate::describe::notation::Names;
 use crate::describe::{
@@ -400,14 +400,23 @@ pub enum Progress {
 /// Why a run cannot continue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum Stopped {
-    /// Too many events occur at one instant: the system is busy but makes no progress. A service map whose
-    /// unfinished work exceeds its memory stops in the same way, with a `limit` of zero.
-    #[error("{}", crate::compat::livelock_message(*at, *limit))]
+    /// Too many events occur at one instant: the system is busy but makes no progress.
+    #[error("{}", say!("livelock: more than {limit} events at {at}; time no longer advances", limit, at))]
     Livelock {
         /// The time of the livelock.
         at: SimTime,
         /// Maximum number of events per instant.
         limit: u32,
+    },
+    /// The unfinished work of a service map needs too much memory.
+    #[error("{}", say!(
+        "at {at}, unfinished calls and jobs need more than {most} MB; lower the rate, a fan-out, a timeout or a queue's size",
+        at,
+        most = crate::limits::HELD_BYTES >> 20
+    ))]
+    OutOfMemory {
+        /// The time at which the limit was passed.
+        at: SimTime,
     },
     /// A replay reached a keyframe in a state that differs from the original execution.
     #[error("{}", say!("step {number} of this run differed on replay; please report this as a bug", number = step.0))]

@@ -5,8 +5,8 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use crate::compat::conventions;
 use crate::describe::NodeView;
+use crate::describe::conventions;
 use crate::describe::display::{Annotations, MessageLabel, Plot, Presentation};
 use crate::describe::membership::Membership;
 use crate::describe::sequence_facts::ScriptState;

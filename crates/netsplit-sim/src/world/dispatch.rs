@@ -52,7 +52,7 @@ impl Kernel {
             }
         }
         if self.is_out_of_memory() {
-            return Err(Stopped::out_of_memory(at));
+            return Err(Stopped::OutOfMemory { at });
         }
         self.advance(at);
         self.events_now = events_now;

@@ -117,30 +117,6 @@ impl<N> Kernel<N> {
             participants,
         }
     }
-
-    /// The same time, events, links and faults, with other participants.
-    pub(super) fn with_participants<M>(self, participants: M) -> Kernel<M> {
-        Kernel {
-            fixed: self.fixed,
-            now: self.now,
-            step: self.step,
-            events_now: self.events_now,
-            queue: self.queue,
-            resumed: self.resumed,
-            servers: self.servers,
-            clients: self.clients,
-            links: self.links,
-            rows: self.rows,
-            processes: self.processes,
-            trace: self.trace,
-            telemetry: self.telemetry,
-            holds: self.holds,
-            last_fault: self.last_fault,
-            acting_user: self.acting_user,
-            output: self.output,
-            participants,
-        }
-    }
 }
 
 impl Kernel {

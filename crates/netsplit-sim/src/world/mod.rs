@@ -18,9 +18,7 @@
 //! | the digest of the world | `digest.rs` |
 //! | copy-on-write in the hot path | `unshared.rs` |
 //! | memory footprint | `footprint.rs` |
-//! | a world of a released protocol type | `adapted.rs` |
 
-mod adapted;
 mod digest;
 mod dispatch;
 mod effects;

@@ -13,9 +13,6 @@ use super::node::{arc, baseline};
 use super::words::words;
 use crate::svg::element::element;
 
-#[expect(deprecated)]
-pub use crate::compat::drawing::operation;
-
 /// The client's outline and name.
 pub fn face(picture: &ClientPicture, sizes: &Sizes) -> Vec<Content> {
     let half = sizes.client;

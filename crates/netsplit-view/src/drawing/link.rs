@@ -7,9 +7,6 @@ use crate::svg::path_data as svg;
 use super::Content;
 use crate::svg::element::element;
 
-#[expect(deprecated)]
-pub use crate::compat::drawing::note;
-
 /// The classes for the link's faults.
 pub const fn state(picture: &LinkPicture) -> [Option<&'static str>; 2] {
     let cut = match (picture.forward.cut, picture.backward.cut) {

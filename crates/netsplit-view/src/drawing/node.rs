@@ -14,9 +14,6 @@ use crate::svg::path_data as svg;
 use super::{Content, Element, value};
 use crate::svg::element::element;
 
-#[expect(deprecated)]
-pub use crate::compat::drawing::{face, round};
-
 /// The class for the server's status.
 pub const fn state(status: Status) -> Option<&'static str> {
     match status {

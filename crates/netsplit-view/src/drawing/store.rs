@@ -13,9 +13,6 @@ use crate::svg::path_data as svg;
 use super::{Content, Element};
 use crate::svg::element::element;
 
-#[expect(deprecated)]
-pub use crate::compat::drawing::store;
-
 /// The part of a cell's width left as spacing between cells.
 const FRAME: f64 = 2.0;
 /// The padding between a condensed label and its frame.

@@ -12,9 +12,6 @@ use super::words::words;
 use super::{Content, Element};
 use crate::svg::element::element;
 
-#[expect(deprecated)]
-pub use crate::compat::drawing::side;
-
 /// The thickness of a wall between its edges.
 const BROAD: f64 = 14.4;
 /// The spacing of the hatch strokes along the wall.

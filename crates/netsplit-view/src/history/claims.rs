@@ -10,9 +10,6 @@ use super::account::Account;
 use crate::finding::{Finding, Status};
 use crate::format;
 
-#[expect(deprecated)]
-pub use crate::compat::history::{claims, claims_without_violation, verdict};
-
 /// The status of a claim.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standing<'a> {

@@ -14,9 +14,6 @@ use super::claims::{self, Standing};
 use crate::finding::{Finding, Status};
 use crate::format;
 
-#[expect(deprecated)]
-pub use crate::compat::history::early_verdict;
-
 /// The operations that are checked.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]

@@ -5,9 +5,6 @@ use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
 
-#[expect(deprecated)]
-pub use crate::compat::metrics::Asked;
-
 /// One operation at the cursor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ObservedOperation {

@@ -47,9 +47,6 @@ use cost::Sent;
 use over_time::TimeAxis;
 use staleness::{Read, StalenessPicture};
 
-#[expect(deprecated)]
-pub use crate::compat::metrics::{Metrics, metrics};
-
 /// A run to be measured.
 #[derive(Clone, Copy)]
 pub struct Measured<'a> {

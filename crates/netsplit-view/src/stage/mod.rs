@@ -1,6 +1,6 @@
 //! The stage at the cursor. A [`StagePicture`] has everything on it except the messages in [`flights`].
 //!
-//! The folders group the modules by subject. They are private, because the modules' paths have been released.
+//! The folders group the modules by subject, and this module exports them.
 
 mod clients;
 #[doc(hidden)]
@@ -56,9 +56,6 @@ pub use walls::wall_form;
 pub use walls::wall_lines;
 pub use walls::wall_picture;
 pub use walls::words_place;
-
-#[expect(deprecated)]
-pub use crate::compat::stage::{legend_so_far, stage_after};
 
 /// The view model of the stage.
 #[derive(Clone, Debug, PartialEq)]

@@ -20,5 +20,3 @@ pub mod sentence;
 pub mod source_link;
 #[doc(hidden)]
 pub mod wall_effect;
-
-pub use crate::compat::{first_look, fitting, outcome, verdict};

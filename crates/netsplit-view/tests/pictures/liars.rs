@@ -34,9 +34,6 @@ fn a_liar_is_called_a_liar() {
     assert_eq!((nodes[0].role.letter, caption), ('!', Some("liar")));
     let classes = Vec::from_iter(nodes.iter().map(|node| content.facts(node.id).classes()[0]));
     assert_eq!(classes, [Some("is-liar"), None, None, None]);
-    #[expect(deprecated, reason = "a released item must keep working")]
-    let released = nodes[0].caption(32.0);
-    assert_eq!(released, caption);
 }
 
 #[test]

@@ -170,15 +170,3 @@ fn the_inspector_underlines_what_the_last_event_changed() {
         shown.fields.iter().filter(|field| field.changed).map(|field| &*field.name).collect();
     assert_eq!(underlined.len(), changed.len());
 }
-
-#[test]
-#[expect(deprecated)]
-fn the_legend_grows_with_what_has_been_seen() {
-    let words = |story: &Story| {
-        netsplit_view::stage::legend_so_far(&*story.run).iter().map(|item| item.text).collect::<Vec<_>>()
-    };
-    let (early, late) = (words(&stories::beginning()), words(&stories::walled_off()));
-    assert!(early.len() < late.len(), "{early:?}, {late:?}");
-    let all = netsplit_view::stage::legend(stories::beginning().run.about());
-    assert!(late.len() < all.len(), "nobody asked for a pre-vote: {late:?}");
-}

@@ -51,12 +51,10 @@ fn a_window_over_a_forgotten_stretch_says_so_and_draws_the_rest() {
 }
 
 #[test]
-#[expect(deprecated, reason = "a released item must keep working")]
 fn a_cone_through_a_forgotten_stretch_says_so() {
     let told = forgetful(60_000, 30_000);
     let (_, end) = hole(&*told.run);
     let late = Cone::of(&*told.run, end).expect("it is kept");
-    assert!(late.past_is_cut_short());
     assert!(late.words(&*told.run)[0].ends_with("It was not traced any further."));
 }
 

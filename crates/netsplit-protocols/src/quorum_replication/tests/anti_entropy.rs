@@ -4,7 +4,7 @@ use netsplit_sim::history::Operation;
 use netsplit_sim::run::Run;
 
 use super::lab::{C1, Lab, ms, n, plan};
-use crate::quorum_replication::DeployedQuorums;
+use crate::quorum_replication::QuorumReplication;
 use netsplit_sim::describe::Describe;
 
 /// Fourteen keys on all servers; n3 has missed two later writes.
@@ -45,7 +45,7 @@ fn only_ranges_that_differ_are_walked_down_and_exchanged() {
         |sentence: &String| sentence.rsplit(' ').next().and_then(|n| n.trim_end_matches('.').parse().ok());
     let most: Option<u32> = exchanged.iter().filter_map(keys).max();
     assert!(most.is_some_and(|most| most <= 6), "{exchanged:?}");
-    let trees = DeployedQuorums::about().messages.iter().position(|kind| kind.name == "Merkle tree");
+    let trees = QuorumReplication::about().messages.iter().position(|kind| kind.name == "Merkle tree");
     let trees = trees.expect("there is such a kind");
     assert!(lab.run.sent_by_kind()[trees] > 3 && !lab.said("trees-equal").is_empty());
 }

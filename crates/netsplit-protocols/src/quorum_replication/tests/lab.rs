@@ -7,12 +7,12 @@ use netsplit_sim::intervention::Intervention;
 use crate::kit::lab;
 use crate::quorum_replication::object::numbers;
 use crate::quorum_replication::ring::Ring;
-use crate::quorum_replication::{DeployedProperties, DeployedQuorums};
+use crate::quorum_replication::{QuorumProperties, QuorumReplication};
 
 pub(in crate::quorum_replication) use crate::kit::lab::{C1, C2, many, ms, n, ok};
 
-pub(in crate::quorum_replication) type Plan = lab::Plan<DeployedQuorums, DeployedProperties>;
-pub(in crate::quorum_replication) type Lab = lab::Lab<DeployedQuorums, DeployedProperties>;
+pub(in crate::quorum_replication) type Plan = lab::Plan<QuorumReplication, QuorumProperties>;
+pub(in crate::quorum_replication) type Lab = lab::Lab<QuorumReplication, QuorumProperties>;
 
 /// Servers with one position each, on a ring where the home replicas of x are n1, n2 and n3, in that order.
 /// Automatic repair is off.

@@ -14,7 +14,7 @@ use netsplit_sim::time::SimTime;
 use netsplit_sim::workload::{ClientSpec, Mix, Workload};
 
 use super::lab::{Lab, Plan, ms, plan};
-use crate::quorum_replication::DeployedQuorums;
+use crate::quorum_replication::QuorumReplication;
 use crate::quorum_replication::about::order;
 
 const SERVERS: u16 = 5;
@@ -78,7 +78,7 @@ fn properties_hold_under_random_faults_and_replicas_converge_after_them() {
     for seed in 0..at_least(150) {
         let lab = run(seed);
         assert_eq!(lab.broken(), BTreeSet::new(), "seed {seed}");
-        for (key, homes) in DeployedQuorums::replicas(lab.run.world()) {
+        for (key, homes) in QuorumReplication::replicas(lab.run.world()) {
             let held: BTreeSet<_> = homes.values().collect();
             assert!(held.len() <= 1, "seed {seed}, key {key}: {homes:?}");
         }

@@ -6,10 +6,10 @@ use netsplit_words::{say, word};
 use super::{field, shown_object, shown_operation, shown_vector};
 use crate::quorum_replication::about::role;
 use crate::quorum_replication::client::Client;
-use crate::quorum_replication::options::Options;
+use crate::quorum_replication::config::Config;
 
 /// Builds the full view of a client.
-pub(in crate::quorum_replication) fn view(options: &Options, client: &Client) -> NodeView {
+pub(in crate::quorum_replication) fn view(config: &Config, client: &Client) -> NodeView {
     let mut fields = vec![
         field(
             "home",
@@ -18,15 +18,15 @@ pub(in crate::quorum_replication) fn view(options: &Options, client: &Client) ->
         ),
         field("serial", client.serial, word!("How many operations it has issued.")),
     ];
-    if options.is_cassandra() {
+    if config.is_cassandra() {
         fields.push(field(
             "write_level",
-            options.write_level.name(),
+            config.write_level.name(),
             word!("Which replicas must acknowledge its writes."),
         ));
         fields.push(field(
             "read_level",
-            options.read_level.name(),
+            config.read_level.name(),
             word!("Which replicas must answer its reads."),
         ));
     }

@@ -10,32 +10,31 @@ use netsplit_words::say;
 
 use crate::kit;
 use crate::quorum::ServerSet;
-use crate::quorum_replication::DeployedQuorums;
+use crate::quorum_replication::QuorumReplication;
 use crate::quorum_replication::about::order;
 use crate::quorum_replication::config::{Config, Quorum};
 use crate::quorum_replication::level::{Level, fit_apart};
 use crate::quorum_replication::object::numbers;
-use crate::quorum_replication::options::Options;
 use crate::quorum_replication::placement::Placement;
 
 /// What a side can serve, on the ring that its first running server knows.
 pub(in crate::quorum_replication) fn side(
-    world: &World<DeployedQuorums>,
+    world: &World<QuorumReplication>,
     side: &BTreeSet<NodeId>,
 ) -> SideFacts {
-    let (config, options) = (world.config(), &world.config().options);
+    let config = world.config();
     let here = ServerSet::from_iter(side.iter().copied().filter(|id| !id.is_client()));
     let first = here.iter().find_map(|id| world.server(id));
     let ring = first.map_or(ServerSet::first(config.members), |server| server.membership().members());
-    if options.is_cassandra() {
-        side_by_levels(options, &Placement::of(world), ring, here)
+    if config.is_cassandra() {
+        side_by_levels(config, &Placement::of(world), ring, here)
     } else {
         side_by_counts(config, homes_of_only_key(world).unwrap_or(ring), side)
     }
 }
 
 /// While a strict store has one key, only its homes decide what a side can do.
-fn homes_of_only_key(world: &World<DeployedQuorums>) -> Option<ServerSet> {
+fn homes_of_only_key(world: &World<QuorumReplication>) -> Option<ServerSet> {
     let config = Some(world.config()).filter(|config| config.quorum == Quorum::Strict)?;
     let servers = || world.topology().servers().filter_map(|id| Some((id, world.server(id)?)));
     let kept = servers().map(|(id, server)| super::server::kept(config, server, world.disk(id)));
@@ -46,7 +45,7 @@ fn homes_of_only_key(world: &World<DeployedQuorums>) -> Option<ServerSet> {
 
 /// The levels that every coordinator here can serve for every key, and those that only some can for some.
 fn side_by_levels(
-    options: &Options,
+    config: &Config,
     Placement { servers, factors }: &Placement,
     ring: ServerSet,
     here: ServerSet,
@@ -77,7 +76,7 @@ fn side_by_levels(
     };
     let partly = (!partly.is_empty()).then(|| say!("partly {levels}", levels = named(&partly)));
     let text = Vec::from_iter([served].into_iter().filter(|text| !text.is_empty()).chain(partly)).join("; ");
-    SideFacts::counted(share, &text, ever(&options.read_level) && ever(&options.write_level))
+    SideFacts::counted(share, &text, ever(&config.read_level) && ever(&config.write_level))
 }
 
 /// §4.5, §4.6: a side needs at least R or W members. If the ring has more than N members, the affected
@@ -115,7 +114,7 @@ pub(in crate::quorum_replication) fn side_by_counts(
 }
 
 /// Uses the home replicas according to the first running server.
-pub(in crate::quorum_replication) fn replicas(world: &World<DeployedQuorums>) -> Replicas {
+pub(in crate::quorum_replication) fn replicas(world: &World<QuorumReplication>) -> Replicas {
     let servers = || world.topology().servers().filter_map(|id| Some((id, world.server(id)?)));
     let Some((_, judge)) = servers().next() else { return Replicas::new() };
     let config = world.config();

@@ -10,47 +10,24 @@ use netsplit_words::{say, word};
 use super::{field, in_a_diagram, shown_dot, shown_object, shown_set, shown_vector};
 use crate::kit::shown::{briefly, value_label};
 use crate::quorum_replication::message::{
-    Action, Batch, Exchange, Message, Outcome, ReplicaWrite, Request, Tree,
+    Action, Batch, Exchange, Manner, Message, Outcome, ReplicaWrite, Request, Tree,
 };
 use crate::quorum_replication::object::{Object, rank};
-use crate::quorum_replication::rpc::{Extra, Rpc};
 
 /// Builds the full view of a message.
-pub(in crate::quorum_replication) fn view(rpc: &Rpc) -> MessageView {
-    let (title, fields) = match rpc {
-        Rpc::Basic(message) => basic(message),
-        Rpc::Extra(Extra::Request(request, manner)) => {
-            let title = if manner.deletes {
-                say!("client request: delete {key}", key = shown_key(request.key))
-            } else {
-                request_title(request)
-            };
-            match manner.level.filter(|_| request.replicas.is_none()) {
-                Some(level) => (format!("{title} ({})", level.name()), Vec::new()),
-                None => (title, request_fields(request)),
-            }
-        }
-        Rpc::Extra(Extra::Repair(write)) => basic(&Message::Repair(write.key, write.object.clone())),
-        Rpc::Extra(Extra::Relay { write, .. }) => (write_title(write), object_fields(&write.object)),
-        Rpc::Extra(Extra::Poll(barrier)) if barrier.streams => {
-            (say!("ring change: are your keys copied?").to_owned(), Vec::new())
-        }
-        Rpc::Extra(Extra::Poll(_)) => {
-            (say!("ring change: do all your operations use this ring?").to_owned(), Vec::new())
-        }
-        Rpc::Extra(Extra::Ready(_)) => (say!("ring change: ready").to_owned(), Vec::new()),
-    };
-    MessageView { kind: rpc.kind(), title, fields }
+pub(in crate::quorum_replication) fn view(message: &Message) -> MessageView {
+    let (title, fields) = title_and_fields(message);
+    MessageView { kind: message.kind(), title, fields }
 }
 
 /// The values that a message carries. A write to a stand-in also says whom it is meant for.
-pub(in crate::quorum_replication) fn content(rpc: &Rpc) -> Option<String> {
-    match rpc {
-        Rpc::Basic(Message::Write(write)) | Rpc::Extra(Extra::Repair(write)) => {
+pub(in crate::quorum_replication) fn content(message: &Message) -> Option<String> {
+    match message {
+        Message::Write(write) | Message::BlockingRepair(write) => {
             Some(in_a_diagram(write.key, &write.object, write.hint))
         }
-        Rpc::Basic(Message::Repair(key, object)) => Some(in_a_diagram(*key, object, None)),
-        Rpc::Basic(Message::Handoff(Batch { items, .. }) | Message::Exchange(Exchange { items, .. })) => {
+        Message::Repair(key, object) => Some(in_a_diagram(*key, object, None)),
+        Message::Handoff(Batch { items, .. }) | Message::Exchange(Exchange { items, .. }) => {
             let values = Vec::from_iter(items.iter().map(|(key, object)| in_a_diagram(*key, object, None)));
             (!values.is_empty()).then(|| briefly(&values))
         }
@@ -59,51 +36,57 @@ pub(in crate::quorum_replication) fn content(rpc: &Rpc) -> Option<String> {
 }
 
 /// The timestamp of the one version that a replica is asked to store.
-pub(in crate::quorum_replication) fn timestamp(rpc: &Rpc) -> Option<LocalTime> {
-    let object = match rpc {
-        Rpc::Basic(Message::Write(write)) | Rpc::Extra(Extra::Repair(write)) => &write.object,
-        Rpc::Basic(Message::Repair(_, object)) => object,
+pub(in crate::quorum_replication) fn timestamp(message: &Message) -> Option<LocalTime> {
+    let object = match message {
+        Message::Write(write) | Message::BlockingRepair(write) => &write.object,
+        Message::Repair(_, object) => object,
         _ => return None,
     };
     rank(object).map(|(time, ..)| time)
 }
 
 /// What the stage draws on a message.
-pub(in crate::quorum_replication) fn label(rpc: &Rpc) -> MessageLabel {
+pub(in crate::quorum_replication) fn label(message: &Message) -> MessageLabel {
     let of_object = |object| MessageLabel::Carries(shown_object(object));
-    match rpc {
-        Rpc::Basic(Message::Write(write)) | Rpc::Extra(Extra::Repair(write) | Extra::Relay { write, .. }) => {
+    match message {
+        Message::Write(write) | Message::BlockingRepair(write) | Message::Relay { write, .. } => {
             of_object(&write.object)
         }
-        Rpc::Basic(Message::Reply(_, object) | Message::Repair(_, object)) => of_object(object),
-        Rpc::Extra(Extra::Request(_, manner)) if manner.deletes => MessageLabel::Kind,
-        Rpc::Basic(Message::Request(request)) | Rpc::Extra(Extra::Request(request, _)) => {
-            match request.action {
-                Action::Get => MessageLabel::Kind,
-                Action::Put(number) => value_label(Value::Number(number)),
-            }
-        }
-        Rpc::Basic(Message::Answer(answer)) => match &answer.result {
+        Message::Reply(_, object) | Message::Repair(_, object) => of_object(object),
+        Message::Request(_, manner) if manner.deletes => MessageLabel::Kind,
+        Message::Request(request, _) => match request.action {
+            Action::Get => MessageLabel::Kind,
+            Action::Put(number) => value_label(Value::Number(number)),
+        },
+        Message::Answer(answer) => match &answer.result {
             Outcome::Done(object) => of_object(object),
             Outcome::NotDone => MessageLabel::No,
             Outcome::Unknown => MessageLabel::Kind,
         },
-        Rpc::Basic(Message::Ping | Message::Pong) => MessageLabel::Background,
+        Message::Ping | Message::Pong => MessageLabel::Background,
         _ => MessageLabel::Kind,
     }
 }
 
-fn basic(message: &Message) -> (String, Vec<Field>) {
+fn title_and_fields(message: &Message) -> (String, Vec<Field>) {
     match message {
-        Message::Write(write) => (write_title(write), object_fields(&write.object)),
+        Message::Write(write) | Message::Relay { write, .. } => {
+            (write_title(write), object_fields(&write.object))
+        }
         Message::Ack(_) => (say!("write ack: stored").to_owned(), Vec::new()),
         Message::Read(_, key) => (say!("read {key}", key = shown_key(*key)), Vec::new()),
         Message::Reply(_, object) => {
             (say!("read reply: {object}", object = shown_object(object)), object_fields(object))
         }
-        Message::Request(request) => (request_title(request), request_fields(request)),
+        Message::Request(request, manner) => {
+            let title = request_title(request, *manner);
+            match manner.level.filter(|_| request.replicas.is_none()) {
+                Some(level) => (format!("{title} ({})", level.name()), Vec::new()),
+                None => (title, request_fields(request)),
+            }
+        }
         Message::Answer(answer) => (answer_title(&answer.result), Vec::new()),
-        Message::Repair(key, object) => (
+        Message::Repair(key, object) | Message::BlockingRepair(ReplicaWrite { key, object, .. }) => (
             say!("read repair: {key} = {object}", key = shown_key(*key), object = shown_object(object)),
             object_fields(object),
         ),
@@ -115,6 +98,13 @@ fn basic(message: &Message) -> (String, Vec<Field>) {
         Message::GossipAck(_) => (say!("ring ack: known").to_owned(), Vec::new()),
         Message::Tree(tree) => (tree_title(tree), Vec::new()),
         Message::Exchange(exchange) => (exchange_title(exchange), items_fields(&exchange.items)),
+        Message::Poll(barrier) if barrier.streams => {
+            (say!("ring change: are your keys copied?").to_owned(), Vec::new())
+        }
+        Message::Poll(_) => {
+            (say!("ring change: do all your operations use this ring?").to_owned(), Vec::new())
+        }
+        Message::Ready(_) => (say!("ring change: ready").to_owned(), Vec::new()),
     }
 }
 
@@ -140,9 +130,10 @@ fn object_fields(object: &Object) -> Vec<Field> {
     ]
 }
 
-fn request_title(request: &Request) -> String {
+fn request_title(request: &Request, manner: Manner) -> String {
     let key = shown_key(request.key);
     match request.action {
+        _ if manner.deletes => say!("client request: delete {key}", key),
         Action::Get => say!("client request: read {key}", key),
         Action::Put(number) => {
             say!("client request: {key} = {value}", key, value = shown_value(Value::Number(number)))

@@ -18,7 +18,6 @@ use crate::quorum_replication::jobs::Jobs;
 use crate::quorum_replication::membership::Phase;
 use crate::quorum_replication::object::is_tombstone;
 use crate::quorum_replication::object::rank;
-use crate::quorum_replication::options::Options;
 use crate::quorum_replication::server::Server;
 use crate::quorum_replication::store::Store;
 
@@ -31,15 +30,14 @@ const SHORT: usize = 3;
 /// Builds the full view of a server.
 pub(in crate::quorum_replication) fn view(
     config: &Config,
-    options: &Options,
     id: NodeId,
     server: Option<&Server>,
     disk: &Kept,
 ) -> NodeView {
-    let Some(server) = server else { return crashed(config, options, disk) };
+    let Some(server) = server else { return crashed(config, disk) };
     let kept = kept(config, server, disk);
     let store = &kept.store;
-    let mut fields = settings(config, options, kept);
+    let mut fields = settings(config, kept);
     fields.extend(volatile(server));
     let mut panels = vec![Panel::Table(contents(store)), Panel::Table(versions(store))];
     if !kept.hints.is_empty() {
@@ -52,18 +50,13 @@ pub(in crate::quorum_replication) fn view(
     if config.anti_entropy {
         panels.push(Panel::Table(ring::merkle(store)));
     }
-    NodeView { role: role(Some(server)), badge: badge(options, kept), fields, panels }
+    NodeView { role: role(Some(server)), badge: badge(config, kept), fields, panels }
 }
 
 /// The view of a crashed server, which shows only its disk.
-fn crashed(config: &Config, options: &Options, disk: &Kept) -> NodeView {
+fn crashed(config: &Config, disk: &Kept) -> NodeView {
     let panels = vec![Panel::Table(contents(&disk.store)), Panel::Table(versions(&disk.store))];
-    NodeView {
-        role: role(None),
-        badge: badge(options, disk),
-        fields: settings(config, options, disk),
-        panels,
-    }
+    NodeView { role: role(None), badge: badge(config, disk), fields: settings(config, disk), panels }
 }
 
 /// A server's stored data, on disk or in memory.
@@ -114,22 +107,22 @@ pub(in crate::quorum_replication) fn hint_names(kept: &Kept) -> Vec<String> {
 }
 
 /// `x = B` while the server has one short value and no hints, and otherwise how many it has of each.
-fn badge(options: &Options, kept: &Kept) -> String {
+fn badge(config: &Config, kept: &Kept) -> String {
     if let Some((key, value)) = only_entry(kept).filter(|(_, value)| value.len() <= SHORT) {
         return format!("{key} = {value}");
     }
     match kept.hints.len() {
         0 => say!("keys: {keys}", keys = kept.store.keys()),
         // This fits a small server. Stored expectations may quote the longer form.
-        hints if options.is_cassandra() => say!("hints: {hints}", hints),
+        hints if config.is_cassandra() => say!("hints: {hints}", hints),
         hints => say!("keys: {keys}, hints: {hints}", keys = kept.store.keys(), hints),
     }
 }
 
-fn settings(config: &Config, options: &Options, kept: &Kept) -> Vec<Field> {
+fn settings(config: &Config, kept: &Kept) -> Vec<Field> {
     let n = config.n;
-    let [r, w] = [(config.r, options.read_level), (config.w, options.write_level)].map(|(count, level)| {
-        if options.is_cassandra() { level.name().to_owned() } else { count.to_string() }
+    let [r, w] = [(config.r, config.read_level), (config.w, config.write_level)].map(|(count, level)| {
+        if config.is_cassandra() { level.name().to_owned() } else { count.to_string() }
     });
     vec![
         field(

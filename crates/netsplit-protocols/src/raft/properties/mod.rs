@@ -18,14 +18,11 @@ use netsplit_sim::id::{NodeId, Topology};
 use netsplit_sim::property::{CheckStatus, Properties};
 use netsplit_sim::world::World;
 
-use super::DeployedRaft;
+use super::Raft;
 use super::config::Config;
-use super::disk::Disk;
 use super::members::Members;
 use super::observer::{Observer, Servers};
-use super::options::Parameters;
 use super::quorum::ServerSet;
-use super::server::Server;
 use crate::kit::cluster::Cluster;
 use crate::kit::findings::{Findings, Report};
 
@@ -53,56 +50,33 @@ pub struct RaftProperties {
     findings: Findings,
 }
 
-/// The same checks for [`DeployedRaft`]. With a second implementation of the trait, callers of `RaftProperties::new`
-/// could no longer leave the protocol to be inferred.
-#[derive(Clone, Debug, Footprint)]
-pub struct DeployedProperties(RaftProperties);
-
-impl Properties<DeployedRaft> for DeployedProperties {
-    fn new(config: &Parameters, topology: Topology) -> Self {
-        Self(RaftProperties {
-            initial: config.initial_members(),
-            empty_disk_stays_out: config.options.empty_disk_stays_out,
-            ..RaftProperties::of_voters(topology)
-        })
-    }
-
-    fn after_step(
-        &mut self,
-        world: &World<DeployedRaft>,
-        touched: Option<NodeId>,
-        found: &mut Vec<Violation>,
-    ) {
-        if let Some(id) = touched.filter(|id| !id.is_client()) {
-            self.0.check(world, id, found);
-        }
-    }
-
-    fn check_status(&self, _world: &World<DeployedRaft>, property: u16) -> CheckStatus {
-        self.0.status(property)
-    }
-}
-
-impl RaftProperties {
-    /// The checks for a cluster whose servers all start as voters.
-    pub(crate) fn of_voters(topology: Topology) -> Self {
+impl Properties<Raft> for RaftProperties {
+    fn new(config: &Config, topology: Topology) -> Self {
         Self {
             servers: vec![Summary::default(); usize::from(topology.servers)],
             leaders: Leaders::default(),
             committed: Committed::new(topology),
             applied: Applied::default(),
-            initial: Members::first(topology.servers),
+            initial: config.initial_members(),
             wiped: ServerSet::default(),
-            empty_disk_stays_out: false,
+            empty_disk_stays_out: config.empty_disk_stays_out,
             has_snapshots: false,
             findings: Findings::default(),
         }
     }
 
-    pub(crate) fn status(&self, property: u16) -> CheckStatus {
-        self.findings.status(property)
+    fn after_step(&mut self, world: &World<Raft>, touched: Option<NodeId>, found: &mut Vec<Violation>) {
+        if let Some(id) = touched.filter(|id| !id.is_client()) {
+            self.check(world, id, found);
+        }
     }
 
+    fn check_status(&self, _world: &World<Raft>, property: u16) -> CheckStatus {
+        self.findings.status(property)
+    }
+}
+
+impl RaftProperties {
     /// A voter's lost disk is reported when it comes back with its vote, or earlier if no quorum is running that could
     /// remove it. A sequence may end before that matters, so it always waits. Without a vote, it counts as a new server.
     fn excuse_lost_disks(&mut self, observer: Observer<'_>, id: NodeId, now: &mut Summary) {
@@ -129,12 +103,7 @@ impl RaftProperties {
     }
 
     /// Checks a step of this server.
-    pub(crate) fn check(
-        &mut self,
-        world: &impl Cluster<Config, Server, Disk>,
-        id: NodeId,
-        found: &mut Vec<Violation>,
-    ) {
+    pub(crate) fn check(&mut self, world: &impl Cluster<Raft>, id: NodeId, found: &mut Vec<Violation>) {
         let position = usize::from(id.index());
         let mut now = Summary::of(world, id, &self.servers[position]);
         if now == self.servers[position] {

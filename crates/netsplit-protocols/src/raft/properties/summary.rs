@@ -5,10 +5,10 @@ use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::NodeId;
 
 use crate::kit::cluster::Cluster;
+use crate::raft::Raft;
 use crate::raft::log::Log;
 use crate::raft::server::Role;
 use crate::raft::types::{LogIndex, Term};
-use crate::raft::{Config, Disk, Server};
 
 /// The last index of a log and the running hash at that index.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Footprint)]
@@ -50,7 +50,7 @@ pub(super) struct Summary {
 
 impl Summary {
     /// Summarizes the server's current state; `before` is its previous summary.
-    pub(super) fn of(world: &impl Cluster<Config, Server, Disk>, id: NodeId, before: &Self) -> Self {
+    pub(super) fn of(world: &impl Cluster<Raft>, id: NodeId, before: &Self) -> Self {
         let (live, durable, server) = (world.disk(id), world.durable(id), world.server(id));
         let vote = durable.voted_for.map(|candidate| (durable.current_term, candidate));
         let is_newer = |(term, _): &(Term, NodeId)| before.vote.is_none_or(|(voted, _)| *term >= voted);

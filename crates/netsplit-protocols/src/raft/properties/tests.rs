@@ -9,7 +9,7 @@ use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 use netsplit_sim::workload::{Mix, Workload};
 
-use super::DeployedProperties;
+use super::RaftProperties;
 use super::summary::Summary;
 use crate::raft::about::ABOUT;
 use crate::raft::tests::lab::{Lab, ms, n, plan, still};
@@ -25,13 +25,13 @@ fn a_leader() -> Lab {
 /// The violations found on n1 if its previous state is modified by `lie`.
 fn found_after(lab: &Lab, lie: impl Fn(&mut Summary)) -> Vec<&'static str> {
     let world = lab.run.world();
-    let mut watch = DeployedProperties::new(world.config(), world.topology());
+    let mut watch = RaftProperties::new(world.config(), world.topology());
     let mut found = Vec::new();
     for id in world.topology().servers() {
         watch.after_step(world, Some(id), &mut found);
     }
     found.clear();
-    lie(&mut watch.0.servers[0]);
+    lie(&mut watch.servers[0]);
     watch.after_step(world, Some(n(1)), &mut found);
     found.iter().map(|violation| ABOUT.properties[usize::from(violation.property)].name).collect()
 }
@@ -69,7 +69,7 @@ fn with_snapshots_neither_the_servers_nor_the_properties_grow() {
         count: 10_000,
     };
     let mut lab = plan.start();
-    let mut watch = DeployedProperties::new(lab.run.world().config(), lab.run.topology());
+    let mut watch = RaftProperties::new(lab.run.world().config(), lab.run.topology());
     // Memory is freed in blocks of 1,024 entries.
     let [early, late] = [1_500, 1_500 + 2_048].map(|index| {
         while lab.commit_index(n(1)) < index {

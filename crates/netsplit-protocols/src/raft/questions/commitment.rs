@@ -6,8 +6,8 @@ use netsplit_sim::journey::{Ending, Journey};
 use netsplit_sim::run::Status;
 use netsplit_sim::sentence;
 
+use super::super::choices::LeaderDisk;
 use super::super::log::Log;
-use super::super::options::LeaderDisk;
 use super::super::rules;
 use super::super::types::{LogIndex, Term};
 use super::facts::{Facts, quoted};
@@ -233,7 +233,7 @@ impl StoredEntry<'_> {
     /// Explains why the entry has not reached the servers that lack it.
     fn missing(&self, leader: NodeId) -> Vec<Sentence> {
         let facts = self.facts;
-        if facts.options.leader_disk != LeaderDisk::Parallel && !self.is_at(leader) {
+        if facts.world.config().leader_disk != LeaderDisk::Parallel && !self.is_at(leader) {
             return vec![sentence!(
                 "{leader} sends the entry only once it is on its own disk, which has not synced yet.",
                 leader

@@ -192,7 +192,9 @@ fn hopeless(facts: &Facts<'_>, id: NodeId) -> Vec<Sentence> {
 /// §5.4.1: too many servers have logs that are more up-to-date.
 fn less_up_to_date(facts: &Facts<'_>, id: NodeId, reached: &[NodeId]) -> Option<Sentence> {
     let request = Server::request_vote(facts.term(id).next(), facts.world.disk(id));
-    let refuses = |other: &NodeId| !Server::is_up_to_date(&request, facts.world.disk(*other), facts.options);
+    let refuses = |other: &NodeId| {
+        !Server::is_up_to_date(&request, facts.world.disk(*other), facts.world.config().flaws)
+    };
     let (refusing, willing): (Vec<NodeId>, Vec<NodeId>) = reached.iter().copied().partition(refuses);
     (!facts.suffice(&willing, id)).then(|| {
         let told = match request.last_log_index {

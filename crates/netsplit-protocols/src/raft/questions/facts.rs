@@ -11,13 +11,12 @@ use netsplit_sim::run::Run;
 use netsplit_sim::world::World;
 use netsplit_words::say;
 
-use super::super::DeployedRaft;
+use super::super::Raft;
 use super::super::about::ABOUT;
 use super::super::client::Pending;
 use super::super::leadership::Leadership;
 use super::super::members::Quorum;
 use super::super::observer::Observer;
-use super::super::options::Options;
 use super::super::server::Role;
 use super::super::types::{LogIndex, Term};
 use super::super::views::cluster::share_of_voters;
@@ -25,9 +24,8 @@ use crate::kit::past::{self, Past};
 
 /// The world at the cursor and the run's past.
 pub(in crate::raft) struct Facts<'a> {
-    pub(super) world: &'a World<DeployedRaft>,
+    pub(super) world: &'a World<Raft>,
     pub(super) observer: Observer<'a>,
-    pub(super) options: &'a Options,
     /// The command that each client waits for.
     pub(super) pending: Vec<Option<Pending>>,
     pub(super) past: Past<'a>,
@@ -42,15 +40,9 @@ impl<'a> Deref for Facts<'a> {
 }
 
 impl<'a> Facts<'a> {
-    pub(in crate::raft) fn of(world: &'a World<DeployedRaft>, run: &'a dyn Run) -> Self {
+    pub(in crate::raft) fn of(world: &'a World<Raft>, run: &'a dyn Run) -> Self {
         let pending = world.topology().clients().map(|id| world.client(id).pending).collect();
-        Self {
-            world,
-            observer: Observer::of(world),
-            options: &world.config().options,
-            pending,
-            past: Past { run },
-        }
+        Self { world, observer: Observer::of(world), pending, past: Past { run } }
     }
 
     /// The servers whose votes count for this one.

@@ -12,7 +12,7 @@ use netsplit_sim::run::Run;
 
 use super::lab::{C1, Lab, ms, n, still};
 use super::swarm;
-use crate::raft::DeployedRaft;
+use crate::raft::Raft;
 use crate::raft::about::{ABOUT, property, role};
 
 #[test]
@@ -210,7 +210,7 @@ fn everything_under_way_can_be_shown() {
                 let MessageView { kind, title, .. } = lab.run.message(flight.id).expect("it is under way");
                 assert!(!title.is_empty());
                 assert_eq!(kind, flight.kind);
-                kinds.insert(DeployedRaft::about().messages[usize::from(kind)].name);
+                kinds.insert(Raft::about().messages[usize::from(kind)].name);
             }
         }
     }

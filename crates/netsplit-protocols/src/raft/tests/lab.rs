@@ -11,12 +11,12 @@ use crate::raft::about::timer;
 use crate::raft::disk::Disk;
 use crate::raft::observer::Observer;
 use crate::raft::server::Role;
-use crate::raft::{DeployedProperties, DeployedRaft, LogIndex};
+use crate::raft::{LogIndex, Raft, RaftProperties};
 
 pub(in crate::raft) use crate::kit::lab::{C1, C2, ms, n, ok};
 
-pub(in crate::raft) type Plan = lab::Plan<DeployedRaft, DeployedProperties>;
-pub(in crate::raft) type Lab = lab::Lab<DeployedRaft, DeployedProperties>;
+pub(in crate::raft) type Plan = lab::Plan<Raft, RaftProperties>;
+pub(in crate::raft) type Lab = lab::Lab<Raft, RaftProperties>;
 
 pub(in crate::raft) fn plan(servers: u16) -> Plan {
     Plan::new(servers)
@@ -92,7 +92,7 @@ impl Lab {
     }
 
     pub(in crate::raft) fn disk(&self, id: NodeId) -> &Disk {
-        &self.run.world().disk(id).0
+        self.run.world().disk(id)
     }
 
     pub(in crate::raft) fn term(&self, id: NodeId) -> u64 {

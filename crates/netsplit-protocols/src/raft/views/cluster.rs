@@ -9,14 +9,15 @@ use netsplit_words::say;
 
 use crate::quorum::ServerSet;
 use crate::raft::about::role;
+use crate::raft::choices::Reconfiguration;
 use crate::raft::members::{Members, Quorum};
 use crate::raft::observer::Observer;
-use crate::raft::options::{Options, Reconfiguration};
 use crate::raft::orders::order;
 use crate::raft::server::Server;
 
 /// The latest configuration, with the orders that suit it.
-pub(in crate::raft) fn membership(observer: Observer<'_>, options: &Options) -> Membership {
+pub(in crate::raft) fn membership(observer: Observer<'_>) -> Membership {
+    let config = observer.world.config();
     let (foremost, servers) = (observer.foremost(), ServerSet::first(observer.world.topology().servers));
     let (members, is_fixed) = (observer.members(foremost), observer.is_fixed(foremost));
     let orders = servers.iter().flat_map(|id| {
@@ -30,10 +31,10 @@ pub(in crate::raft) fn membership(observer: Observer<'_>, options: &Options) -> 
             (order::MAKE_LEADER, votes && !leads),
             (order::DEMOTE, votes && !is_fixed),
             (order::REMOVE, is_member),
-            (order::LEAVE_JOINT, members.is_joint() && options.reconfiguration == Reconfiguration::Explicit),
+            (order::LEAVE_JOINT, members.is_joint() && config.reconfiguration == Reconfiguration::Explicit),
             (
                 order::SNAPSHOT,
-                is_member && (options.snapshot_threshold > 0 || options.snapshot_without_sessions),
+                is_member && (config.snapshot_threshold > 0 || config.flaws.snapshot_without_sessions),
             ),
         ];
         offers.into_iter().filter(|(_, suits)| *suits).map(move |(order, _)| (id, order))

@@ -7,7 +7,7 @@ use netsplit_words::say;
 
 use super::shown_operation;
 use crate::kit::shown::{NO_OP_IN_A_CELL, entry_kind, operation_in_a_cell};
-use crate::raft::DeployedRaft;
+use crate::raft::Raft;
 use crate::raft::disk::Disk;
 use crate::raft::entry::Payload;
 use crate::raft::members::{Members, listed};
@@ -19,7 +19,7 @@ pub(super) fn panel(
     id: NodeId,
     members: Members,
     server: Option<&Server>,
-    Images { live, durable }: Images<'_, DeployedRaft>,
+    Images { live, durable }: Images<'_, Raft>,
     window: Window,
 ) -> LogPanel {
     let committed = server.map_or(live.log.snapshot_index(), |server| server.commit_index);

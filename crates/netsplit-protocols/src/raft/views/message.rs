@@ -9,51 +9,38 @@ use super::{field, shown_index, shown_node, shown_operation};
 use crate::kit::shown::{briefly, entry_in_a_diagram, operation_label, value_label};
 use crate::raft::entry::{Entry, Payload};
 use crate::raft::message::{
-    Answer, AppendEntries, AppendEntriesReply, AppendResult, ClientReply, Message, RequestVote,
+    Answer, AppendEntries, AppendEntriesReply, AppendResult, Chunk, ClientReply, Message, RequestVote,
 };
-use crate::raft::rpc::{Chunk, Extra, Rpc};
 use crate::raft::types::Term;
 
 /// Title and fields of a message.
-pub(in crate::raft) fn view(rpc: &Rpc) -> MessageView {
-    let (title, fields) = match rpc {
-        Rpc::Basic(message) => basic(message),
-        Rpc::Extra(of, extra) => (extra_title(*of, extra), vec![term(*of)]),
-    };
-    MessageView { kind: rpc.kind(), title, fields }
+pub(in crate::raft) fn view(message: &Message) -> MessageView {
+    let (title, fields) = title_and_fields(message);
+    MessageView { kind: message.kind(), title, fields }
 }
 
 /// What a diagram says of a message: its entries, or its term where that decides.
-pub(in crate::raft) fn content(rpc: &Rpc) -> Option<String> {
+pub(in crate::raft) fn content(message: &Message) -> Option<String> {
     let name = |entry: &Entry| match &entry.payload {
         Payload::Command(command) => entry_in_a_diagram(Some(&command.operation)),
         Payload::Noop => entry_in_a_diagram(None),
     };
-    match rpc {
-        Rpc::Extra(_, Extra::Proposal(command)) => Some(entry_in_a_diagram(Some(&command.operation))),
-        Rpc::Basic(Message::AppendEntries(append)) if !append.entries.is_empty() => {
+    match message {
+        Message::Proposal(_, command) => Some(entry_in_a_diagram(Some(&command.operation))),
+        Message::AppendEntries(append) if !append.entries.is_empty() => {
             Some(briefly(&Vec::from_iter(append.entries.as_slice().iter().map(name))))
         }
-        Rpc::Basic(Message::RequestVote(request)) => Some(format!("t={}", request.term)),
-        Rpc::Basic(Message::AppendEntriesReply(AppendEntriesReply {
-            term,
-            result: AppendResult::StaleTerm,
-            ..
-        })) => Some(format!("✗ t={term}")),
+        Message::RequestVote(request) => Some(format!("t={}", request.term)),
+        Message::AppendEntriesReply(AppendEntriesReply { term, result: AppendResult::StaleTerm, .. }) => {
+            Some(format!("✗ t={term}"))
+        }
         _ => None,
     }
 }
 
 /// What the stage draws on a message.
-pub(in crate::raft) fn label(rpc: &Rpc) -> MessageLabel {
-    let message = match rpc {
-        Rpc::Basic(message) => message,
-        Rpc::Extra(_, Extra::InstallSnapshot(Chunk { length: 0, .. })) => return MessageLabel::Background,
-        Rpc::Extra(_, Extra::Proposal(command)) => return operation_label(&command.operation),
-        Rpc::Extra(..) => return MessageLabel::Kind,
-    };
+pub(in crate::raft) fn label(message: &Message) -> MessageLabel {
     match message {
-        Message::RequestVote(_) | Message::PreVote(_) => MessageLabel::Kind,
         Message::RequestVoteReply(reply) => MessageLabel::answer(reply.vote_granted),
         Message::PreVoteReply(reply) => MessageLabel::answer(reply.vote_granted),
         Message::AppendEntries(append) => {
@@ -67,38 +54,33 @@ pub(in crate::raft) fn label(rpc: &Rpc) -> MessageLabel {
             AppendResult::Matched(_) => MessageLabel::Background,
             AppendResult::Mismatched { .. } | AppendResult::StaleTerm => MessageLabel::No,
         },
-        Message::ClientRequest(command) => operation_label(&command.operation),
+        Message::ClientRequest(command) | Message::Proposal(_, command) => {
+            operation_label(&command.operation)
+        }
         Message::ClientReply(reply) => match reply.answer {
             Answer::Done(value) => value_label(value),
             Answer::NotExpected | Answer::NotLeader(_) => MessageLabel::No,
         },
+        Message::InstallSnapshot(_, Chunk { length: 0, .. }) => MessageLabel::Background,
+        _ => MessageLabel::Kind,
     }
 }
 
-fn extra_title(term: Term, extra: &Extra) -> String {
-    match extra {
-        Extra::InstallSnapshot(Chunk { length: 0, .. }) => say!("heartbeat, term {term}", term),
-        Extra::InstallSnapshot(Chunk { snapshot, offset, length, .. }) => say!(
-            "InstallSnapshot up to index {index}: bytes {offset} to {end} of {bytes}",
-            index = snapshot.index,
-            offset,
-            end = offset + length,
-            bytes = snapshot.bytes
-        ),
-        Extra::InstallSnapshotReply(receipt) => {
-            say!("InstallSnapshot reply: {received} bytes so far", received = receipt.received)
-        }
-        Extra::TimeoutNow => say!("TimeoutNow: start an election").to_owned(),
-        Extra::RequestVote(_) => say!("RequestVote at the leader's request, term {term}", term),
-        Extra::ReadIndex(_) => say!("ReadIndex: how far is the log committed?").to_owned(),
-        Extra::ReadIndexReply(_, index) => say!("ReadIndex reply: apply up to index {index}", index),
-        Extra::Proposal(command) => {
-            say!("forwarded request: {operation}", operation = shown_operation(&command.operation))
-        }
+fn chunk_title(term: Term, Chunk { snapshot, offset, length, .. }: &Chunk) -> String {
+    if *length == 0 {
+        return say!("heartbeat, term {term}", term);
     }
+    say!(
+        "InstallSnapshot up to index {index}: bytes {offset} to {end} of {bytes}",
+        index = snapshot.index,
+        offset,
+        end = offset + length,
+        bytes = snapshot.bytes
+    )
 }
 
-fn basic(message: &Message) -> (String, Vec<Field>) {
+fn title_and_fields(message: &Message) -> (String, Vec<Field>) {
+    let with_term = |of: &Term, title: String| (title, vec![term(*of)]);
     match message {
         Message::RequestVote(request) => {
             (say!("RequestVote, term {term}", term = request.term), request_fields(request))
@@ -123,6 +105,25 @@ fn basic(message: &Message) -> (String, Vec<Field>) {
             )
         }
         Message::ClientReply(reply) => (client_reply_title(reply), Vec::new()),
+        Message::InstallSnapshot(term, chunk) => with_term(term, chunk_title(*term, chunk)),
+        Message::InstallSnapshotReply(term, receipt) => with_term(
+            term,
+            say!("InstallSnapshot reply: {received} bytes so far", received = receipt.received),
+        ),
+        Message::TimeoutNow(term) => with_term(term, say!("TimeoutNow: start an election").to_owned()),
+        Message::SuccessorRequestVote(term, _) => {
+            with_term(term, say!("RequestVote at the leader's request, term {term}", term))
+        }
+        Message::ReadIndex(term, _) => {
+            with_term(term, say!("ReadIndex: how far is the log committed?").to_owned())
+        }
+        Message::ReadIndexReply(term, _, index) => {
+            with_term(term, say!("ReadIndex reply: apply up to index {index}", index))
+        }
+        Message::Proposal(term, command) => with_term(
+            term,
+            say!("forwarded request: {operation}", operation = shown_operation(&command.operation)),
+        ),
     }
 }
 

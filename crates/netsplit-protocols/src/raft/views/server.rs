@@ -7,7 +7,7 @@ use netsplit_words::{say, word};
 use super::{field, log, shown_index, shown_node};
 use crate::kit::key_values;
 use crate::quorum::ServerSet;
-use crate::raft::DeployedRaft;
+use crate::raft::Raft;
 use crate::raft::about::role;
 use crate::raft::config::Config;
 use crate::raft::disk::Disk;
@@ -22,7 +22,7 @@ pub(in crate::raft) fn view(
     initial: Members,
     id: NodeId,
     server: Option<&Server>,
-    disk: Images<'_, DeployedRaft>,
+    disk: Images<'_, Raft>,
     window: Window,
 ) -> NodeView {
     let mut fields = persistent(disk.live);

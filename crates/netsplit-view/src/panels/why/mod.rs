@@ -180,6 +180,3 @@ fn shortened(mut chain: Vec<Cause>) -> Vec<Cause> {
 
 /// The old name of [`WhySubject`]. A re-export, because a type alias cannot be used to import variants.
 pub use WhySubject as Asked;
-
-#[expect(deprecated)]
-pub use crate::compat::small_items::Told;

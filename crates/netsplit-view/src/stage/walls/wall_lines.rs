@@ -11,9 +11,6 @@ use netsplit_sim::id::NodeId;
 
 use crate::stage::board::Board;
 
-#[expect(deprecated)]
-pub use crate::compat::stage::{label_place, taken};
-
 /// The geometry needed to draw a wall, in pixels.
 #[derive(Clone, Debug, PartialEq)]
 pub struct WallLines {

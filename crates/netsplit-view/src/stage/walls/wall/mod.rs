@@ -14,9 +14,6 @@ use crate::geometry::{self, Point};
 use crate::stage::layout::{Layout, StageSize};
 use crate::stage::scene::Sketches;
 
-#[expect(deprecated)]
-pub use crate::compat::stage::{is_off_stage, turned_towards};
-
 /// A side of a wall.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Side {

@@ -79,26 +79,6 @@ fn a_turned_wall_looks_turned_by_that_much_on_an_oblong_stage() {
 }
 
 #[test]
-#[expect(deprecated)]
-fn a_wall_dragged_by_its_end_points_there() {
-    let size = StageSize::default();
-    let sketch = down_the_middle(false);
-    let to = Point::new(900.0, 700.0);
-    let dragged = turned_towards(&sketch, size, HandleKind::TurnEnd, to);
-    let off = geometry::distance_to_path(to, &drawn_path(&dragged));
-    assert!(off < 5.0, "the line passes {off} beside it");
-}
-
-#[test]
-#[expect(deprecated)]
-fn a_wall_dragged_away_is_off_stage() {
-    let sketch = down_the_middle(false);
-    assert!(!is_off_stage(&sketch));
-    assert!(is_off_stage(&moved(&sketch, Point::new(460.0, 0.0))));
-    assert!(!is_off_stage(&moved(&sketch, Point::new(0.0, 5_000.0))), "a line has no ends");
-}
-
-#[test]
 fn handles_lie_on_the_line_and_inside_the_box() {
     let tilted = turned(&down_the_middle(false), StageSize::default(), 0.4);
     for handle in handles(&tilted) {
@@ -121,13 +101,12 @@ fn a_shaky_stroke_becomes_a_short_sketch() {
 }
 
 #[test]
-#[expect(deprecated)]
 fn hostile_sketches_do_no_harm() {
     for path in [vec![], vec![(0, 0)], vec![(7, 7); 5], vec![(i32::MAX, i32::MIN), (i32::MIN, i32::MAX)]] {
         for shape in [WallShape::Line, WallShape::Stroke, WallShape::Lasso] {
             let sketch = new(path.clone(), shape, true);
-            let _ = (cut(&sketch), handles(&sketch), is_off_stage(&sketch), middle(&sketch));
-            let _ = turned_towards(&sketch, StageSize::default(), HandleKind::TurnEnd, Point::default());
+            let _ = (cut(&sketch), handles(&sketch), middle(&sketch));
+            let _ = turned(&sketch, StageSize::default(), 0.4);
         }
     }
 }

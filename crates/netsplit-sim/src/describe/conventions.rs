@@ -2,7 +2,7 @@
 //! facts, and nothing else may decide in this way.
 
 use crate::describe::state_facts::{EntryKind, LogPosition, ServerFacts, SideFacts, SideWords};
-use crate::describe::{About, Facts, LogMark, LogPanel, NodeView, Role, SideView, Tone};
+use crate::describe::{About, Facts, LogMark, LogPanel, NodeView, SideView, Tone};
 use crate::encode::Digest;
 use crate::id::NodeId;
 
@@ -10,12 +10,6 @@ use crate::id::NodeId;
 pub const LIAR: char = '!';
 /// The letter of replies to clients, which have the same tone as requests.
 const REPLY: char = '↵';
-
-impl Role {
-    /// The manual has told authors of protocols to use this letter for a liar.
-    #[doc(hidden)]
-    pub const LIAR: char = LIAR;
-}
 
 /// The facts that a description suggests.
 pub fn facts(about: &About) -> Facts {
