@@ -289,6 +289,6 @@ fn the_gallery_tells_of_quorums_in_at_least_eight_stories_that_judge_themselves(
     for story in stories {
         let scenario = story.record().expect(story.path).scenario;
         // In a lab, the visitor's wall makes the point.
-        assert!(scenario.point.is_some() || scenario.extension().lab.is_some(), "{}", story.path);
+        assert!(scenario.point.is_some() || scenario.extension.lab.is_some(), "{}", story.path);
     }
 }

@@ -191,13 +191,13 @@ fn the_stated_facts_of_servers_and_sides_agree_with_their_texts() {
                 brief_badges += usize::from(stated.brief_badge.is_some());
 
                 let side = run.topology().servers().filter(|other| *other <= id).collect();
-                let mut stated = SideFacts::of(&*run, &side);
+                let mut stated = run.state_facts().side(&side);
                 // No text tells whether a number of servers matters.
                 if let SideWords::Size(text) = stated.words {
                     stated.words = SideWords::One(text);
                 }
                 assert_eq!(stated, conventions::side_facts(run.side(&side)), "{path}");
-                pairs += usize::from(matches!(SideFacts::of(&*run, &side).words, SideWords::Two(..)));
+                pairs += usize::from(matches!(run.state_facts().side(&side).words, SideWords::Two(..)));
             }
         }
     }

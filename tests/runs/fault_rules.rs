@@ -97,7 +97,6 @@ fn impossible_rules_and_loads_are_refused_with_place_and_remedy() {
         (load(json!({ "client": "n1", "rate": 1 })), "a client is required"),
         (load(json!({ "client": "c1", "rate": -1 })), "load[0].rate must be a number of requests a second"),
         (load(json!({ "client": "c1", "rate": 1, "ramp": { "to": 5 } })), "load[0].ramp.for"),
-        (json!({ "params": { "(extension)": 5 } }), "reserved name"),
     ] {
         let refusal = RunRecord::from_json(&document.to_string()).expect_err(expected).to_string();
         assert!(refusal.contains(expected), "{refusal}");

@@ -71,7 +71,7 @@ fn a_saved_scenario_keeps_its_rules_and_the_results_of_its_lines() {
         let saved = sequence::results_of(&record).unwrap();
         assert!(saved.iter().all(|line| line.verdict == Verdict::Holds), "{saved:#?}");
 
-        let mut today = sequence::play(&record.scenario.extension().sequence.unwrap().text).unwrap();
+        let mut today = sequence::play(&record.scenario.extension.sequence.as_ref().unwrap().text).unwrap();
         assert_ne!(today.lines.pop().unwrap().verdict, Verdict::Holds);
     }
 }

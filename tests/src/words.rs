@@ -63,7 +63,7 @@ pub fn documents() -> BTreeMap<String, PathBuf> {
     let records =
         gallery().iter().flat_map(|item| (1..=item.revision).filter_map(|revision| item.record_at(revision)));
     for scenario in records.map(|record| record.expect("a gallery scenario is valid").scenario) {
-        let moments = scenario.extension().moments.into_iter().map(|moment| moment.says);
+        let moments = scenario.extension.moments.into_iter().map(|moment| moment.says);
         found.extend(moments.chain([scenario.summary]).map(|text| (text, PathBuf::from("gallery"))));
     }
     let captions = EXAMPLES.iter().flat_map(Example::captions);

@@ -32,7 +32,7 @@ fn lesson(name: &str) -> Lesson {
 /// or `without 1s`, which removes the lesson's own intervention at that time.
 fn answer(lesson: &Lesson, step: usize, done: &[String]) -> RunRecord {
     let mut record = lesson.record(step, None).expect("a step opens");
-    if let Some(given) = record.scenario.extension().sequence {
+    if let Some(given) = &record.scenario.extension.sequence {
         let lines = done.join("\n");
         let text = if sequence::is_sequence(&lines) { lines } else { given.text + lines.as_str() };
         return sequence::play(&text).expect("it has no mistake").record;

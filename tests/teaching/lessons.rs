@@ -120,7 +120,7 @@ fn every_lesson_goes_in_short_beats_and_every_step_has_its_moment() {
         {
             let steps = lesson.steps.iter();
             // A sequence has lines instead of times.
-            let has_lines = |step| lesson.record(step, None).unwrap().scenario.extension().sequence.is_some();
+            let has_lines = |step| lesson.record(step, None).unwrap().scenario.extension.sequence.is_some();
             let has_time = |step: usize| lesson.steps[step].stage.as_ref().is_some_and(|it| it.at.is_some());
             assert!((0..steps.len()).all(|step| has_time(step) || has_lines(step)), "{}", item.name);
             let mut counts = Vec::from_iter(

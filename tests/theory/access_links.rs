@@ -55,5 +55,5 @@ fn an_entry_goes_with_its_server() {
     let mut record =
         RunRecord::from_json(r#"{"access": [{"up": 9}, {"node": "n5", "up": 1}]}"#).expect("valid");
     record.set_servers(3);
-    assert_eq!(Vec::from_iter(record.scenario.extension().access.iter().map(|it| it.up)), [Some(9)]);
+    assert_eq!(Vec::from_iter(record.scenario.extension.access.iter().map(|it| it.up)), [Some(9)]);
 }

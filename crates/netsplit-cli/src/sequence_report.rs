@@ -94,6 +94,6 @@ pub(crate) fn note_early_end(record: &RunRecord, err: &mut dyn Write) -> io::Res
 }
 
 fn link(record: &RunRecord) -> Option<String> {
-    Some(link::fragment(&record.scenario.extension().sequence?.text, None))
+    Some(link::fragment(&record.scenario.extension.sequence.as_ref()?.text, None))
         .filter(|link| link.len() <= limits::FRAGMENT_BYTES)
 }

@@ -55,7 +55,7 @@ pub(crate) fn open_design(what: &str, set: &SetArguments, err: &mut dyn Write) -
 }
 
 fn timed(opened: Opened, err: &mut dyn Write) -> Result<Opened> {
-    if opened.record.scenario.extension().sequence.is_some() {
+    if opened.record.scenario.extension.sequence.is_some() {
         bail!("a sequence is one run, and its time is artificial; pass it to run, check, export or picture");
     }
     if opened.item.is_none() && !opened.record.expect.is_empty() {
@@ -79,7 +79,7 @@ fn open_read(
         Some((name, text)) => document(name, text, err).context(name.clone()),
         None => elsewhere(what.trim(), err),
     }?;
-    if opened.record.scenario.extension().sequence.is_some() && !set.set.is_empty() {
+    if opened.record.scenario.extension.sequence.is_some() && !set.set.is_empty() {
         bail!("a sequence has its own settings: add a `set` line to it, and leave out --set");
     }
     let has_own_expectations = opened.item.is_none() && !opened.record.expect.is_empty();

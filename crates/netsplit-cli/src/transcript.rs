@@ -17,7 +17,7 @@ use crate::sequence_report;
 
 /// The draft, if this run only stands in for a transcript.
 pub(crate) fn draft_of(opened: &Opened) -> Result<Option<Draft>> {
-    let text = opened.record.scenario.extension().sequence.map(|sequence| sequence.text);
+    let text = opened.record.scenario.extension.sequence.as_ref().map(|sequence| sequence.text.clone());
     let draft =
         text.filter(|text| sequence::is_transcript(text)).map(|text| Draft::new(&text)).transpose()?;
     match draft.as_ref().and_then(Draft::mistake) {

@@ -72,8 +72,8 @@ fn a_failure_and_its_cure_get_the_same_requests_and_faults() {
     for (failure, cure) in failures_and_cures() {
         let [failing, cured] = [failure, cure].map(|item| {
             let scenario = record(item.path).scenario;
-            let extension = scenario.extension();
-            (scenario.seed, scenario.until, extension.load, extension.faults)
+            let extension = &scenario.extension;
+            (scenario.seed, scenario.until, extension.load.clone(), extension.faults.clone())
         });
         assert_eq!(failing, cured, "{}", cure.path);
     }

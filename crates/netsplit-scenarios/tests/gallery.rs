@@ -93,7 +93,7 @@ fn a_message_takes_about_a_second_at_the_opening_speed() {
         let median = scenario.network.link.delay.median().0;
         let shown = median * 1_000_000 / u64::from(scenario.speed.0);
         // A lab must answer a wall within seconds.
-        let least = if scenario.extension().lab.is_some() { 300_000_000 } else { 600_000_000 };
+        let least = if scenario.extension.lab.is_some() { 300_000_000 } else { 600_000_000 };
         assert!((least..=1_200_000_000).contains(&shown), "{}: {shown} ns", item.path);
     }
 }
@@ -108,14 +108,14 @@ fn the_point_of_a_story_shows_within_five_seconds_of_its_opening() {
         let Some(point) = scenario.point else {
             // The point of a lab or a playground comes with the visitor's wall.
             assert!(
-                item.path == FIRST || scenario.extension().lab.is_some(),
+                item.path == FIRST || scenario.extension.lab.is_some(),
                 "{} does not say when its point shows",
                 item.path
             );
             continue;
         };
         // The page's tests measure the waits between the moments.
-        let point = scenario.extension().moments.first().map_or(point, |first| first.at);
+        let point = scenario.extension.moments.first().map_or(point, |first| first.at);
         let shown = point.since(scenario.opens).0 * 1_000_000 / u64::from(scenario.speed.0);
         assert!(shown <= SOON, "{}: {shown} ns", item.path);
     }
@@ -144,8 +144,8 @@ fn every_moment_has_an_expectation_and_time_to_be_read() {
     let mut count = 0;
     for item in gallery() {
         let record = item.record().expect(item.path);
-        let moments = record.scenario.extension().moments;
-        for moment in &moments {
+        let moments = &record.scenario.extension.moments;
+        for moment in moments {
             let is_then = |expected: &Expectation| match expected {
                 Expectation::Field { at, .. } | Expectation::Mark { by: at, .. } => *at == Some(moment.at),
                 _ => false,
@@ -167,7 +167,7 @@ fn a_revision_that_adds_moments_has_the_same_run() {
     for item in gallery().iter().filter(|item| item.path.starts_with("raft/") && item.revision > 1) {
         let digests = [item.revision - 1, item.revision].map(|revision| {
             let record = item.record_at(revision).expect(item.path).expect(item.path);
-            assert!(revision == item.revision || record.scenario.extension().moments.is_empty());
+            assert!(revision == item.revision || record.scenario.extension.moments.is_empty());
             let mut run = open(&record).expect(item.path);
             run.seek(run.until()).expect(item.path);
             run.digest()

@@ -72,7 +72,7 @@ fn faults_and_loads_follow_their_parts() {
     record.set_map(&map, &[("db", "store")]).unwrap();
     check(&record).unwrap();
     assert_eq!(record.script, [Entry::new(SimTime(5), Intervention::Pause(NodeId::server(1)))]);
-    assert_eq!(Vec::from_iter(record.scenario.extension().load.iter().map(|users| users.keys)), [100, 7]);
+    assert_eq!(Vec::from_iter(record.scenario.extension.load.iter().map(|users| users.keys)), [100, 7]);
     let before = record.clone();
     assert!(record.set_map(&Map::default(), &[]).is_err());
     assert_eq!(record, before);
@@ -107,8 +107,8 @@ fn a_change_that_no_longer_fits_goes_with_its_orders_and_the_others_are_renumber
 #[test]
 fn a_record_and_its_run_share_one_parsed_map() {
     let (record, _) = record();
-    let [stored, running] =
-        [record.scenario.extension(), open(&record).unwrap().extension().clone()].map(|it| it.map.unwrap());
+    let [stored, running] = [record.scenario.extension.clone(), open(&record).unwrap().extension().clone()]
+        .map(|it| it.map.unwrap());
     assert!(std::ptr::eq(Map::of(&stored).unwrap(), Map::of(&running).unwrap()));
 }
 

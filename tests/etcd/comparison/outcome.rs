@@ -45,7 +45,7 @@ pub struct Sample {
 
 /// The scenario's `warm_up` is where the comparison starts.
 pub fn sample_times(scenario: &Scenario) -> [SimTime; 3] {
-    let start = scenario.extension().warm_up.unwrap_or(SimTime::from_millis(1_500)).min(scenario.until);
+    let start = scenario.extension.warm_up.unwrap_or(SimTime::from_millis(1_500)).min(scenario.until);
     [SimTime(start.0 / 2), start, scenario.until]
 }
 

@@ -105,6 +105,6 @@ fn settings<P: Describe>(record: &RunRecord) -> Settings {
     let scenario = &record.scenario;
     let mut settings =
         P::about().settings(&scenario.params, &scenario.flaws).expect("its settings are valid");
-    settings.extend(scenario.extension());
+    settings.extend(scenario.extension.clone());
     settings
 }

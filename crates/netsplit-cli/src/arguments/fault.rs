@@ -136,7 +136,7 @@ impl FaultArguments {
 
     /// Long timeouts delay a load, and no request would notice a fault before it. An explicit `--at` is taken as meant.
     pub(crate) fn check_meets_load(&self, record: &RunRecord) -> Result<()> {
-        let first = record.scenario.extension().load.iter().map(|users| users.start).min();
+        let first = record.scenario.extension.load.iter().map(|users| users.start).min();
         match first.filter(|first| self.given().is_some() && self.at.is_none() && *first > self.start()) {
             Some(first) => {
                 bail!("the fault starts at {}, but the load only at {first}: set a later --at", self.start())

@@ -196,5 +196,5 @@ fn set_servers(record: &mut RunRecord, count: u16) {
 
 fn fault_count(record: &RunRecord) -> usize {
     let entries = record.script.iter().filter(|entry| entry.initial_condition().is_none());
-    entries.count() + record.scenario.extension().faults.len()
+    entries.count() + record.scenario.extension.faults.len()
 }

@@ -100,7 +100,8 @@ fn way_to_solution(arguments: &PictureArguments) -> &'static str {
 
 /// Checks that no question is asked of a run that no text gives.
 fn check_no_question(arguments: &PictureArguments, opened: &Opened) -> Result<()> {
-    let source = opened.record.scenario.extension().sequence.map(|it| Draft::new(&it.text)).transpose()?;
+    let source =
+        opened.record.scenario.extension.sequence.as_ref().map(|it| Draft::new(&it.text)).transpose()?;
     let is_asked = source.map_or(arguments.question, |draft| is_question(arguments, &draft));
     ensure!(!is_asked, "only an unchanged sequence has a question; {}", way_to_solution(arguments));
     Ok(())
@@ -154,7 +155,7 @@ fn moment(arguments: &PictureArguments, opened: &mut Opened, what: What) -> Resu
 /// The text of the sequence that gives exactly this run.
 fn sequence_text(opened: &Opened) -> Option<String> {
     sequence::results_of(&opened.record)?;
-    Some(opened.record.scenario.extension().sequence?.text)
+    Some(opened.record.scenario.extension.sequence.as_ref()?.text.clone())
 }
 
 /// An option that is given, and means nothing for the picture of a whole sequence.

@@ -101,10 +101,7 @@ impl Search {
         let applies = record.scenario.protocol == now.protocol
             && fault_types(&record.scheduled()).is_subset(&self.faults);
         (record.scenario.params, record.scenario.flaws) = (now.params.clone(), now.flaws.clone());
-        // The load is stored among the parameters, but belongs to the clients that shrinking has left.
-        let mut extension = earlier.record.scenario.extension();
-        extension.map = now.extension().map;
-        record.scenario.set_extension(&extension);
+        record.scenario.extension.map.clone_from(&now.extension.map);
         (record.scenario.title, record.scenario.rollouts) = (now.title.clone(), now.rollouts.clone());
         // Shrinking may have removed the end of a fault, after which no progress is owed.
         let judge = self.judge(&self.goal, false);

@@ -204,7 +204,7 @@ fn a_map_charges_twice_after_one_fault_unless_the_call_has_an_idempotency_key() 
     let shrunk = search.shrink(found(&search, 500).expect("a reply is lost or late")).finish();
     assert_eq!(shrunk.goal, Goal::Property("charged-once".to_owned()));
     assert!((1..=2).contains(&shrunk.faults()), "{}", shrunk.record.to_json());
-    assert_eq!(shrunk.record.scenario.extension(), record.scenario.extension());
+    assert_eq!(shrunk.record.scenario.extension, record.scenario.extension);
 
     let fixed = wanting(&checkout(r#", "idempotency_key": true"#), "failure");
     assert_eq!(fixed.retry(&shrunk).expect("the run still applies").finish().finding, None);

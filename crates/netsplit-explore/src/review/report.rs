@@ -125,7 +125,7 @@ impl Review {
     }
 
     fn gets_writes(&self, report: &Report, is_meant: fn(&Part) -> bool) -> bool {
-        let has_writes = self.base.scenario.extension().load.iter().any(|users| users.reads_ppm < 1_000_000);
+        let has_writes = self.base.scenario.extension.load.iter().any(|users| users.reads_ppm < 1_000_000);
         // The servers of a cluster do not count their requests.
         let is_used = |(at, part): (usize, &Part)| {
             part.is_cluster()
@@ -176,7 +176,7 @@ impl Review {
     }
 
     fn method(&self, seeds: u64) -> String {
-        let load = self.base.scenario.extension().load;
+        let load = &self.base.scenario.extension.load;
         let reads: f64 =
             load.iter().map(|users| users.rate.per_second() * f64::from(users.reads_ppm) / 1e6).sum();
         say!(

@@ -172,9 +172,7 @@ impl Layout {
         record.scenario.title = layout.title_of(witness.case);
         if let Some(says) = self.remark_on(witness) {
             let moments = serde_json::from_value(json!([{ "at": FAILURE, "says": says }]));
-            let mut extension = record.scenario.extension();
-            extension.moments = moments.map_err(|error| BadRun(error.to_string()))?;
-            record.scenario.set_extension(&extension);
+            record.scenario.extension.moments = moments.map_err(|error| BadRun(error.to_string()))?;
         }
         Ok(link::share(&record, &Position::default(), &[]))
     }

@@ -146,7 +146,7 @@ fn a_write_is_lost_only_if_the_lost_site_could_acknowledge_it_and_the_linked_run
         let opened = link::load(&layout(item).link_to(witness).unwrap()).unwrap();
         assert!(opened.badge.is_none());
         assert_eq!(
-            opened.record.scenario.extension().moments.len(),
+            opened.record.scenario.extension.moments.len(),
             usize::from(is_lost),
             "the stage names the loss"
         );

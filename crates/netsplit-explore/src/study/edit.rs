@@ -151,7 +151,7 @@ fn change_policies(record: &mut RunRecord, change: impl Fn(&mut RetryPolicy)) ->
 }
 
 fn set_retry_budget(record: &mut RunRecord, ppm: u32) -> Result<(), BadStudy> {
-    if record.scenario.extension().load.is_empty() {
+    if record.scenario.extension.load.is_empty() {
         return Err(BadStudy::NoLoad);
     }
     record.change_extension(|extension| {
@@ -178,7 +178,7 @@ fn set_fault_length(record: &mut RunRecord, length: SimDuration) -> Result<(), B
     let until = record.scenario.until;
     // A fault that outlasts the run would look like a system that never recovers.
     let fits = |start: SimTime| (1..=DURATION).contains(&length.0) && start + length < until;
-    if let Some(start) = record.scenario.extension().faults.iter().map(|rule| rule.at).min() {
+    if let Some(start) = record.scenario.extension.faults.iter().map(|rule| rule.at).min() {
         if !fits(start) {
             return Err(BadStudy::FaultLength);
         }

@@ -220,7 +220,7 @@ impl Plan {
 
 /// The time of the last change to the system or its load. A fault that repeats counts once.
 fn last_change(record: &RunRecord) -> SimTime {
-    let extension = record.scenario.extension();
+    let extension = &record.scenario.extension;
     let mut changes: Vec<SimTime> = record.scheduled().iter().map(|entry| entry.at).collect();
     changes.extend(extension.faults.iter().map(|rule| rule.at + rule.lasts.unwrap_or_default()));
     changes.extend(extension.warm_up);

@@ -126,7 +126,7 @@ fn the_end_of_a_scheduled_fault_moves_and_a_pointer_sets_any_number() {
     let plan = plan(&record, &[("fault-length", "7s"), ("/load/0/keys", "3")], 1).unwrap();
     let changed = plan.record(0, 0).unwrap();
     assert_eq!(changed.script.last().unwrap().at, SimTime::from_millis(9_000));
-    assert_eq!(changed.scenario.extension().load[0].keys, 3);
+    assert_eq!(changed.scenario.extension.load[0].keys, 3);
 }
 
 #[test]

@@ -228,7 +228,7 @@ fn of_clients(record: &RunRecord) -> Vec<Variable> {
     ];
     if retries > 0 {
         let backoff = around(policy.map(|policy| policy.backoff.0), (0, 2 * SECOND));
-        let budget = record.scenario.extension().load.iter().find_map(|users| users.retry_budget_ppm);
+        let budget = record.scenario.extension.load.iter().find_map(|users| users.retry_budget_ppm);
         let budget = (budget.map(u64::from), (0, limits::PPM));
         all.push(Variable::new("backoff", say!("backoff"), Unit::Seconds, Edit::Backoff, backoff));
         all.push(Variable::new("retry-budget", say!("retry budget"), Unit::Share, Edit::RetryBudget, budget));
@@ -238,7 +238,7 @@ fn of_clients(record: &RunRecord) -> Vec<Variable> {
 
 fn fault_length(record: &RunRecord) -> Option<Variable> {
     let until = record.scenario.until;
-    let (current, room) = match record.scenario.extension().faults.first() {
+    let (current, room) = match record.scenario.extension.faults.first() {
         Some(rule) => (rule.lasts, rule.every.unwrap_or(until.since(rule.at))),
         None => {
             let (start, ends) = edit::last_fault(record)?;

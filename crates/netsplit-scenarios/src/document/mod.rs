@@ -20,6 +20,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use netsplit_sim::bounded::{Whole, list, nanoseconds, parsed, signed, signed_nanoseconds, text, whole};
 use netsplit_sim::clock::MAX_DRIFT_PPM;
 use netsplit_sim::describe::ParamValue;
+use netsplit_sim::extension::Extension;
 use netsplit_sim::id::{Link, NodeId, Topology};
 use netsplit_sim::latency::Delay;
 use netsplit_sim::network::{LinkModel, UnderWay};
@@ -85,6 +86,9 @@ pub struct Scenario {
     pub opens: SimTime,
     /// The time by which the scenario has made its point, if it has one; shortly after it opens.
     pub point: Option<SimTime>,
+    /// Its load, fault rules, sequence and service map. In a document, these fields stand beside the others.
+    #[serde(skip)]
+    pub extension: Extension,
 }
 
 impl Scenario {

@@ -68,7 +68,7 @@ fn asked(scenario: &Scenario) -> Vec<Function> {
         Update::Write => [Function::Read, Function::Write],
         Update::Increment | Update::Insert => [Function::Read, Function::Add],
     };
-    let mut asked = Vec::from_iter(scenario.extension().load.iter().flat_map(|users| mix_of(users.update)));
+    let mut asked = Vec::from_iter(scenario.extension.load.iter().flat_map(|users| mix_of(users.update)));
     for client in &scenario.clients {
         match &client.workload {
             Workload::Script(operations) => {

@@ -27,7 +27,7 @@ impl RunRecord {
 
     /// The base rate of all loads together, in requests a second.
     pub fn rate(&self) -> f64 {
-        self.scenario.extension().load.iter().fold(0.0, |sum, users| sum + users.rate.per_second())
+        self.scenario.extension.load.iter().fold(0.0, |sum, users| sum + users.rate.per_second())
     }
 
     /// Sets that rate. Existing loads keep their proportions and shapes. Otherwise all clients share the rate
@@ -66,7 +66,7 @@ impl RunRecord {
 
     /// A client's users. For a client without a load: users at rate zero who request what it does now.
     pub fn users_for(&self, client: NodeId) -> Users {
-        self.scenario.extension().users(client).cloned().unwrap_or_else(|| {
+        self.scenario.extension.users(client).cloned().unwrap_or_else(|| {
             let mix = match self.scenario.clients.get(usize::from(client.index())).map(|spec| &spec.workload)
             {
                 Some(Workload::Open { mix, .. } | Workload::Closed { mix, .. }) => mix.clone(),

@@ -23,7 +23,7 @@ fn rate_of(per_second: f64) -> Rate {
 
 /// The total rate in thousandths, as it was typed: three clients share 100 a second as 33.333 each.
 pub fn total_thousandths(record: &RunRecord) -> Option<u64> {
-    let loads = record.scenario.extension().load.len() as u64;
+    let loads = record.scenario.extension.load.len() as u64;
     let exact = (record.rate() * 1_000.0).round() as u64;
     let whole = (exact + 500) / 1_000 * 1_000;
     (loads > 0).then_some(if whole > 0 && whole.abs_diff(exact) < loads { whole } else { exact })
@@ -31,10 +31,10 @@ pub fn total_thousandths(record: &RunRecord) -> Option<u64> {
 
 /// Makes a change. If it gives the run its first load, the run then lasts 30 s, or as long as its faults need.
 fn with_duration(record: &mut RunRecord, change: impl FnOnce(&mut RunRecord)) {
-    let had_load = !record.scenario.extension().load.is_empty();
+    let had_load = !record.scenario.extension.load.is_empty();
     change(record);
     if !had_load {
-        let rules = record.scenario.extension().faults;
+        let rules = &record.scenario.extension.faults;
         let faults = record.script.iter().map(|entry| entry.at).chain(rules.iter().map(first_end));
         let until = faults.map(|at| at + AFTERMATH).fold(DURATION, SimTime::max);
         record.set_until(until.min(SimTime(limits::UNTIL)));
@@ -48,7 +48,7 @@ pub fn set_total_rate(record: &mut RunRecord, total: Rate) {
 
 /// Gives a client a load in place of its workload, unless it has one.
 pub fn give_load(record: &mut RunRecord, client: NodeId) {
-    if record.scenario.extension().users(client).is_none() {
+    if record.scenario.extension.users(client).is_none() {
         let mut users = record.users_for(client);
         users.rate = rate_of(USUAL_RATE);
         with_duration(record, |record| record.set_users(users));
@@ -71,7 +71,7 @@ pub fn add_client(record: &mut RunRecord) {
 /// Gives all clients the load or workload, the target server and the retry policy of one.
 pub fn copy_to_all(record: &mut RunRecord, from: NodeId) {
     let Some(spec) = record.scenario.clients.get(usize::from(from.index())).cloned() else { return };
-    let (users, policy) = (record.scenario.extension().users(from).cloned(), record.retry_policy(from));
+    let (users, policy) = (record.scenario.extension.users(from).cloned(), record.retry_policy(from));
     record.scenario.clients.fill(spec);
     for client in record.scenario.topology().clients() {
         match users.clone() {

@@ -38,7 +38,7 @@ impl RunRecord {
     pub fn add_client(&mut self) {
         let topology = self.scenario.topology();
         let id = NodeId::client(topology.clients);
-        let users = topology.clients().last().and_then(|last| self.scenario.extension().users(last).cloned());
+        let users = topology.clients().last().and_then(|last| self.scenario.extension.users(last).cloned());
         let last = self.scenario.clients.last().filter(|_| self.last_client_keeps_asking());
         let client = last.cloned().unwrap_or_else(|| {
             let think = Delay::Constant(SimDuration::from_millis(250));
@@ -65,7 +65,7 @@ impl RunRecord {
     /// Whether the last client has a load or generates its workload.
     pub(crate) fn last_client_keeps_asking(&self) -> bool {
         self.scenario.topology().clients().zip(&self.scenario.clients).last().is_some_and(|(id, last)| {
-            !matches!(last.workload, Workload::Script(_)) || self.scenario.extension().users(id).is_some()
+            !matches!(last.workload, Workload::Script(_)) || self.scenario.extension.users(id).is_some()
         })
     }
 

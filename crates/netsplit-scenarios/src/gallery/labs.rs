@@ -86,7 +86,8 @@ impl Lab {
     /// The lab that a scenario names, if that is one for its protocol. Superseded labs name none.
     pub fn of(scenario: &Scenario) -> Option<Self> {
         let lab = LABS.into_iter().find(|lab| lab.paths[0].split('/').next() == Some(&scenario.protocol))?;
-        let is_named = scenario.extension().lab.is_some_and(|name| name.eq_ignore_ascii_case(lab.name));
+        let is_named =
+            scenario.extension.lab.as_ref().is_some_and(|name| name.eq_ignore_ascii_case(lab.name));
         (is_named || lab.superseded.iter().any(|path| scenario.is_from(path))).then_some(lab)
     }
 
@@ -104,7 +105,7 @@ impl Lab {
     pub fn switch(self, record: &mut RunRecord, is_real: bool) {
         let Some(mut new) = self.scenario(is_real) else { return };
         let old = &mut record.scenario;
-        if old.extension().pacing.is_none() {
+        if old.extension.pacing.is_none() {
             // It is no longer tuned, so only the preset changes.
             let preset = presets::names(&old.protocol)[usize::from(is_real)];
             presets::set(old, presets::PARAMETER, presets::parse(preset));
@@ -116,9 +117,10 @@ impl Lab {
         for (client, tuned) in old.clients.iter_mut().zip(new.clients.iter().cycle()) {
             client.workload.clone_from(&tuned.workload);
         }
-        let Scenario { title, summary, params, network, seed, speed, opens, until, .. } = new;
+        let Scenario { title, summary, params, extension, network, seed, speed, opens, until, .. } = new;
         let until = record.script.last().map_or(until, |last| until.max(last.at));
-        *old = Scenario { title, summary, params, network, seed, speed, opens, until, ..old.clone() };
+        *old =
+            Scenario { title, summary, params, extension, network, seed, speed, opens, until, ..old.clone() };
     }
 
     /// Replaces this lab's tuning, which suits only its own network and load, with the ordinary settings that the

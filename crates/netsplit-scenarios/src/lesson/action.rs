@@ -21,9 +21,6 @@ use crate::document::run_record::{Entry, RunRecord};
 use crate::document::written_form::cuts::parse_group as parse_cuts;
 use crate::open::open;
 
-/// Stands for the leader until an action is performed. No run has such a server, and [`LessonAction`] cannot get a
-/// variant for it without breaking its users.
-const LEADER: NodeId = NodeId::server(u16::MAX >> 1);
 const MOST_SIDES: usize = 8;
 
 /// An action applied to the system.
@@ -37,7 +34,11 @@ pub enum LessonAction {
     Link(Vec<Link>, Change),
     /// Tampers with the next message to arrive on this link.
     Tamper(Link, TamperName),
-    /// One intervention. `crash:leader` and `pause:leader` get their server from [`Self::interventions`].
+    /// Crashes the server that leads at that moment.
+    CrashLeader(CrashKind),
+    /// Pauses the server that leads at that moment.
+    PauseLeader,
+    /// One intervention.
     One(Intervention),
 }
 
@@ -73,10 +74,11 @@ impl LessonAction {
                 .ok_or("a wall has two to eight sides, such as cut:n1,n2|n3, cut:n1|n2|n3 or cut:n1>n2"),
             "heal" if rest.is_empty() => Ok(Self::Heal),
             "crash" => {
-                one(crash(rest), "expected crash:n1, crash:leader, crash:n1:unsynced or crash:n1:disk")
+                crash(rest).ok_or("expected crash:n1, crash:leader, crash:n1:unsynced or crash:n1:disk")
             }
             "restart" => one(node().map(Intervention::Restart), "expected a server: restart:n1"),
-            "pause" => one(target(rest).map(Intervention::Pause), "expected pause:n1 or pause:leader"),
+            "pause" if rest == "leader" => Ok(Self::PauseLeader),
+            "pause" => one(node().map(Intervention::Pause), "expected pause:n1 or pause:leader"),
             "resume" => one(node().map(Intervention::Resume), "expected a server: resume:n1"),
             "clock" => one(clock(rest), "expected a server and an offset: clock:n1:+300ms"),
             "drift" => one(drift(rest), "expected a drift in parts per million: drift:n1:-20000"),
@@ -96,7 +98,7 @@ impl LessonAction {
 
     /// Whether this action needs a protocol with a leader.
     pub(super) fn is_for_the_leader(&self) -> bool {
-        matches!(self, Self::One(Intervention::Crash(LEADER, _) | Intervention::Pause(LEADER)))
+        matches!(self, Self::CrashLeader(_) | Self::PauseLeader)
     }
 
     /// The interventions that perform this action at the cursor of `run`, whose record is `record`.
@@ -108,12 +110,10 @@ impl LessonAction {
             Self::Tamper(link, how) => {
                 next_on(run, *link).map(|id| Intervention::Tamper(id, *how)).into_iter().collect()
             }
-            Self::One(Intervention::Crash(LEADER, kind)) => {
+            Self::CrashLeader(kind) => {
                 Vec::from_iter(leader::of(run).map(|id| Intervention::Crash(id, *kind)))
             }
-            Self::One(Intervention::Pause(LEADER)) => {
-                Vec::from_iter(leader::of(run).map(Intervention::Pause))
-            }
+            Self::PauseLeader => Vec::from_iter(leader::of(run).map(Intervention::Pause)),
             Self::One(what) => vec![what.clone()],
         }
     }
@@ -174,11 +174,7 @@ fn cut(text: &str) -> Option<BTreeSet<Link>> {
     Some(links)
 }
 
-fn target(text: &str) -> Option<NodeId> {
-    if text == "leader" { Some(LEADER) } else { text.parse().ok() }
-}
-
-fn crash(text: &str) -> Option<Intervention> {
+fn crash(text: &str) -> Option<LessonAction> {
     let (node, kind) = text.split_once(':').unwrap_or((text, ""));
     let kind = match kind {
         "" => CrashKind::KeepWritten,
@@ -186,7 +182,10 @@ fn crash(text: &str) -> Option<Intervention> {
         "disk" => CrashKind::LoseDisk,
         _ => return None,
     };
-    Some(Intervention::Crash(target(node)?, kind))
+    if node == "leader" {
+        return Some(LessonAction::CrashLeader(kind));
+    }
+    Some(LessonAction::One(Intervention::Crash(node.parse().ok()?, kind)))
 }
 
 fn clock(text: &str) -> Option<Intervention> {

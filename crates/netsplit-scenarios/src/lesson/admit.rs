@@ -32,7 +32,7 @@ pub fn differences(lesson: &RunRecord, given: &RunRecord, may: &AllowedChanges) 
     source_code(ours, theirs, may, &mut found);
     flaws(ours, theirs, may, &mut found);
     found.extend(map_settings::differences(lesson, given, may));
-    if let Some(sequence) = ours.extension().sequence {
+    if let Some(sequence) = &ours.extension.sequence {
         found.extend(
             admit_lines::difference(&sequence.text, given, may)
                 .unwrap_or_else(|error| Some(error.to_string())),
@@ -72,18 +72,18 @@ fn as_searched(lesson: &RunRecord, given: &RunRecord) -> RunRecord {
 
 fn parameters(ours: &Scenario, theirs: &Scenario, may: &AllowedChanges, found: &mut Vec<String>) {
     let [own, given] = [ours, theirs].map(|scenario| {
-        let mut extension = scenario.extension();
+        let mut extension = scenario.extension.clone();
         // Maps are compared setting by setting.
         extension.map = None;
         // So are two sequences, line by line.
-        extension.sequence.take_if(|_| ours.extension().sequence.is_some());
+        extension.sequence.take_if(|_| ours.extension.sequence.is_some());
         extension
     });
     if own != given {
         found.push(say!("its load or its repeating faults differ from the lesson’s").to_owned());
     }
-    let added = theirs.protocol_params().filter(|(name, _)| !ours.params.contains_key(*name));
-    let names = ours.protocol_params().chain(added).map(|(name, _)| name);
+    let added = theirs.params.iter().filter(|(name, _)| !ours.params.contains_key(*name));
+    let names = ours.params.iter().chain(added).map(|(name, _)| name);
     let shown =
         |value: Option<&ParamValue>| value.map_or_else(|| say!("its default").to_owned(), ParamValue::shown);
     let code = code::param(ours);

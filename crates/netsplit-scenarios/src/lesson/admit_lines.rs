@@ -15,14 +15,17 @@ pub(super) fn difference(
     may: &AllowedChanges,
 ) -> Result<Option<String>, OpenError> {
     if on_demand::is_transcript(own) {
-        return Ok(changed_line(own, &given.scenario.extension().sequence.unwrap_or_default().text));
+        return Ok(changed_line(own, given.scenario.extension.sequence.as_ref().map_or("", |it| &it.text)));
     }
     let (ours, _) = on_demand::draft(own)?;
-    let replayed = given.scenario.extension().sequence.map(|it| on_demand::draft(&it.text)).transpose()?;
+    let replayed =
+        given.scenario.extension.sequence.as_ref().map(|it| on_demand::draft(&it.text)).transpose()?;
     let Some((theirs, _)) = replayed.filter(|(played, _)| is_same_run(&played.record, given)) else {
         return Ok(Some(say!("it is not the run of a sequence").to_owned()));
     };
-    let servers = |played: &Played| played.record.scenario.extension().sequence.map(|it| it.names.servers);
+    let servers = |played: &Played| {
+        played.record.scenario.extension.sequence.as_ref().map(|it| it.names.servers.clone())
+    };
     if servers(&ours) != servers(&theirs) {
         return Ok(Some(say!("its servers are not those of the lesson").to_owned()));
     }
@@ -31,7 +34,7 @@ pub(super) fn difference(
         return Ok(Some(is_changed(&changed.text)));
     }
     // The actions of a script are its ordinary lines.
-    let has_actions = theirs.record.scenario.extension().sequence.is_some_and(|it| it.calls.is_some());
+    let has_actions = theirs.record.scenario.extension.sequence.as_ref().is_some_and(|it| it.calls.is_some());
     let is_action = |what: &Intervention| has_actions && matches!(what, Intervention::Order(..));
     let forbidden = Vec::from_iter(
         theirs.record.script.iter().filter(|it| !is_allowed(&it.what, may) && !is_action(&it.what)),

@@ -39,7 +39,7 @@ pub(super) fn differences(lesson: &RunRecord, given: &RunRecord, may: &AllowedCh
 /// The map without its defaults. It is read through the registry, so that other lessons load no code of maps.
 fn json(scenario: &Scenario) -> Option<Value> {
     let read = registry::find(&scenario.protocol)?.outline?;
-    read(&scenario.extension().map?).ok().map(|outline| outline.json)
+    read(scenario.extension.map.as_ref()?).ok().map(|outline| outline.json)
 }
 
 /// The changes that a run applies. A map keeps those whose orders were removed.

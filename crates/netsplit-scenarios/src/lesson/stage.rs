@@ -60,7 +60,7 @@ impl Setting {
     /// A student's own seed goes before the lesson's. A sequence is the same for everybody.
     fn record_with_seed(self, own: Option<u64>) -> Result<RunRecord, LinkError> {
         let mut record = Written::of(self.scenario.as_deref().unwrap_or_default()).record()?;
-        if record.scenario.extension().sequence.is_some() {
+        if record.scenario.extension.sequence.is_some() {
             if self != (Self { scenario: self.scenario.clone(), ..Self::default() }) {
                 let problem =
                     say!("a sequence takes no seed, params, flaws or do; say it in its lines").to_owned();
@@ -180,7 +180,7 @@ impl Lesson {
         goal: &Goal,
         student: Option<&Student>,
     ) -> Option<Result<RunRecord, LinkError>> {
-        let given = || self.record(step, student).ok()?.scenario.extension().sequence;
+        let given = || self.record(step, student).ok()?.scenario.extension.sequence;
         Some(match goal.solution.as_ref()? {
             content::Solution::Link(text) if on_demand::protocol_of(text).is_some() => {
                 Written::of(text).record()

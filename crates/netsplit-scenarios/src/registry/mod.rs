@@ -213,7 +213,7 @@ pub(crate) fn about_in(scenario: &Scenario) -> Option<&'static About> {
 pub(crate) fn description_in(scenario: &Scenario) -> Option<Description> {
     let protocol = find(&scenario.protocol)?;
     let mut settings = (protocol.about)().settings(&scenario.params, &scenario.flaws).ok()?;
-    settings.extend(scenario.extension());
+    settings.extend(scenario.extension.clone());
     (protocol.about_with)(&settings, scenario.topology()).ok()
 }
 

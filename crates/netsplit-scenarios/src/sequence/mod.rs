@@ -227,11 +227,11 @@ pub fn play(text: &str) -> Result<Played, Mistake> {
 
 /// The results of the sequence that a record was saved from; `None` unless its text still gives exactly this run.
 pub fn results_of(record: &RunRecord) -> Option<Vec<LineResult>> {
-    let text = record.scenario.extension().sequence?.text;
+    let text = &record.scenario.extension.sequence.as_ref()?.text;
     let is_same = |played: &Played| {
         played.record.script == record.script && played.record.scenario.is_same_experiment(&record.scenario)
     };
-    let played = play(&text).ok().filter(is_same);
+    let played = play(text).ok().filter(is_same);
     Some(played.or_else(|| in_english(|| play_as_saved(&text, &record.scenario)).filter(is_same))?.lines)
 }
 

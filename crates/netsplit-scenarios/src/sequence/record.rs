@@ -1,8 +1,8 @@
 //! A sequence as an ordinary scenario. Its time is artificial, and chosen so that the page can be followed.
 
 use netsplit_sim::describe::notation::Names;
+use netsplit_sim::extension::StoryMoment;
 use netsplit_sim::extension::sequence::{CommittedEntry, Sequence};
-use netsplit_sim::extension::{Extension, StoryMoment};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::Scheduled;
 use netsplit_sim::time::{SimDuration, SimTime};
@@ -44,9 +44,7 @@ pub(super) fn blank(protocol: &str) -> Result<RunRecord, OpenError> {
 /// A script describes itself differently in a sequence, so its lines are read against a run that is one.
 pub(super) fn mark_as_sequence(scenario: &mut Scenario, servers: &[String]) {
     let names = Names { servers: servers.to_vec(), ..Names::default() };
-    let mut extension = Extension::default();
-    extension.sequence = Some(Box::new(Sequence { names, ..Sequence::default() }));
-    scenario.set_extension(&extension);
+    scenario.extension.sequence = Some(Box::new(Sequence { names, ..Sequence::default() }));
 }
 
 /// What playing adds to a plan.
@@ -62,8 +60,8 @@ pub(super) struct Recording<'a> {
 impl Recording<'_> {
     pub(super) fn into_record(self, plan: &Plan) -> RunRecord {
         let of_servers = plan.facts.timers.iter().map(|(_, timer)| timer);
-        let mut extension = Extension::default();
-        extension.sequence = Some(Box::new(Sequence {
+        let mut scenario = plan.scenario.clone();
+        scenario.extension.sequence = Some(Box::new(Sequence {
             text: plan.text.clone(),
             names: plan.names.clone(),
             held_timers: of_servers.chain(plan.facts.client_timers).copied().collect(),
@@ -78,8 +76,6 @@ impl Recording<'_> {
             commits: (!self.commits.is_empty()).then(|| self.commits.to_vec()),
             calls: (!plan.calls.is_empty()).then(|| plan.calls.clone()),
         }));
-        let mut scenario = plan.scenario.clone();
-        scenario.set_extension(&extension);
         scenario.clients = self.homes.iter().copied().map(idle_client).collect();
         RunRecord {
             scenario,

@@ -60,7 +60,7 @@ pub(super) fn preset(written: &Value, scenario: &Scenario) -> Option<String> {
 
 /// A lab that does not exist.
 pub(super) fn lab(scenario: &Scenario) -> Option<String> {
-    let name = clip(&scenario.extension().lab?);
+    let name = clip(&scenario.extension.lab.as_ref()?);
     let known = LABS.map(|lab| lab.name.to_lowercase()).join(", ");
     (!LABS.iter().any(|lab| lab.name.eq_ignore_ascii_case(&name)))
         .then(|| say!("There is no lab “{name}”; the labs are {known}.", name, known))
@@ -86,7 +86,7 @@ pub(super) fn links(scenario: &Scenario) -> Option<String> {
 
 /// A warm-up that leaves nothing to measure, and the `until` of a rule that strikes once.
 pub(super) fn periods(scenario: &Scenario) -> Vec<String> {
-    let extension = scenario.extension();
+    let extension = &scenario.extension;
     let once =
         extension.faults.iter().enumerate().filter(|(_, rule)| rule.until.is_some() && rule.every.is_none());
     let once = once.map(|(index, _)| {
@@ -102,7 +102,7 @@ pub(super) fn periods(scenario: &Scenario) -> Vec<String> {
 
 /// What would begin after the run has ended.
 pub(super) fn after_the_end(record: &RunRecord) -> Vec<String> {
-    let (extension, until) = (record.scenario.extension(), record.scenario.until);
+    let (extension, until) = (&record.scenario.extension, record.scenario.until);
     let workloads = record.scenario.clients.iter().map(|client| match &client.workload {
         Workload::Script(operations) => operations.iter().map(|(at, _)| *at).max().unwrap_or_default(),
         Workload::Open { start, .. } | Workload::Closed { start, .. } | Workload::Pairs { start, .. } => {

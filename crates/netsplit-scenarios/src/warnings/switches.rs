@@ -43,7 +43,7 @@ fn schedules(record: &RunRecord, is_it: impl Fn(&Intervention) -> bool) -> bool 
 
 fn has_crash(record: &RunRecord) -> bool {
     schedules(record, |what| matches!(what, Intervention::Crash(..)))
-        || record.scenario.extension().faults.iter().any(|rule| rule.action == Action::Crash)
+        || record.scenario.extension.faults.iter().any(|rule| rule.action == Action::Crash)
 }
 
 fn of_raft(record: &RunRecord) -> Vec<Switch> {
@@ -85,7 +85,7 @@ fn of_raft(record: &RunRecord) -> Vec<Switch> {
         (
             "batch_reads",
             has(record, "read_mode", "read_index")
-                && scenario.extension().load.iter().any(|it| it.mix().reads_ppm > 0),
+                && scenario.extension.load.iter().any(|it| it.mix().reads_ppm > 0),
             say!("Every read starts a round of heartbeats of its own."),
         ),
         (

@@ -9,7 +9,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 use thiserror::Error;
 
 use crate::bounded::Whole;
-use crate::extension::{self, Extension};
+use crate::extension::Extension;
 use crate::id::NodeId;
 use crate::limits;
 
@@ -135,7 +135,7 @@ impl About {
         flaws: &BTreeSet<String>,
     ) -> Result<Settings, BadSetting> {
         let mut values: Values = self.params.iter().map(|p| (p.name, p.kind.default())).collect();
-        for (name, value) in params.iter().filter(|(name, _)| *name != extension::PARAMETER) {
+        for (name, value) in params {
             self.set(&mut values, name, value)?;
         }
         let flaws = flaws.iter().map(|name| self.flaw(name)).collect::<Result<_, _>>()?;

@@ -1,13 +1,11 @@
 //! The facts that change during a run. [`NodeView`] and [`SideView`] have only texts, which stored expectations quote.
 
 use std::borrow::Cow;
-use std::collections::BTreeSet;
 
 use super::{LogPanel, NodeView, Panel, SideView};
 use crate::describe::conventions;
 use crate::history::Operation;
 use crate::id::NodeId;
-use crate::run::Run;
 
 /// What the texts of a server's [`NodeView`] mean.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -115,7 +113,7 @@ impl OnlyValue {
 impl ServerFacts {
     /// The facts that the texts of a view suggest.
     pub fn of_view(id: NodeId, view: &NodeView) -> Self {
-        crate::describe::conventions::server_facts(id, view)
+        conventions::server_facts(id, view)
     }
 
     /// The facts of a server that marks only its own log. `kind` is asked about each index that the view shows.
@@ -194,11 +192,6 @@ pub enum SideWords {
 }
 
 impl SideFacts {
-    /// What these servers of a run can do among themselves.
-    pub fn of(run: &dyn Run, members: &BTreeSet<NodeId>) -> Self {
-        run.state_facts().side(members).unwrap_or_else(|| conventions::side_facts(run.side(members)))
-    }
-
     /// A side with this share of the servers, and what it can do.
     pub fn counted(share: String, ability: &str, able: bool) -> Self {
         Self { words: SideWords::Counted(share, ability.to_owned()), able }

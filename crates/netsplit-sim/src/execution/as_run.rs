@@ -307,8 +307,8 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
         self
     }
 
-    fn simulator_mut(&mut self) -> Option<&mut dyn SimulatorRun> {
-        Some(self)
+    fn simulator_mut(&mut self) -> &mut dyn SimulatorRun {
+        self
     }
 
     fn map(&self) -> Option<&dyn MapRun> {

@@ -65,8 +65,8 @@ impl<P: Describe, O: Properties<P>> StateFactsRun for Execution<P, O> {
         P::server_facts(world.config_of(server), server, world.server(server), world.disk(server), view)
     }
 
-    fn side(&self, members: &BTreeSet<NodeId>) -> Option<SideFacts> {
-        Some(P::side_facts(self.world(), members))
+    fn side(&self, members: &BTreeSet<NodeId>) -> SideFacts {
+        P::side_facts(self.world(), members)
     }
 
     fn last_entry_in(&self, id: MessageId) -> Option<u64> {

@@ -1,5 +1,4 @@
-//! The settings of a run that [`Setup`](crate::setup::Setup) has no fields for. Outsiders construct that struct,
-//! so it cannot grow; this one can.
+//! The optional settings of a run, beside those of its [`Setup`](crate::setup::Setup).
 
 mod access;
 mod embedded;
@@ -26,16 +25,11 @@ use crate::bounded::{list, or_default};
 use crate::id::NodeId;
 use crate::time::{SimDuration, SimTime};
 
-/// The parameter in which a scenario carries its extension. No protocol can declare this name.
-#[doc(hidden)]
-pub const PARAMETER: &str = "(extension)";
-
 /// The longest default warm-up.
 const WARM_UP: SimDuration = SimDuration::from_secs(5);
 
 /// Further settings of a run. In a document, its fields stand beside those of the scenario.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Extension {
     /// The clients that stand for many users.
     #[serde(default, deserialize_with = "short_list", skip_serializing_if = "Vec::is_empty")]
@@ -75,8 +69,8 @@ pub struct Extension {
 impl Extension {
     /// The moments that the page tells: those of its sequence, or else its own.
     #[doc(hidden)]
-    pub fn into_story(self) -> Vec<StoryMoment> {
-        self.sequence.map_or(self.moments, |sequence| sequence.moments)
+    pub fn story(&self) -> &[StoryMoment] {
+        self.sequence.as_ref().map_or(&self.moments, |sequence| &sequence.moments)
     }
 
     /// The users that a client stands for, if it has a load.

@@ -10,7 +10,6 @@ use netsplit_words::say;
 use thiserror::Error;
 
 use crate::clock::LocalTime;
-use crate::describe::conventions;
 use crate::describe::graph::MapRun;
 use crate::describe::notation::Names;
 use crate::describe::{
@@ -38,32 +37,14 @@ pub trait Run {
     /// The protocol's description.
     fn about(&self) -> &'static About;
     /// What that description means.
-    fn facts(&self) -> Rc<Facts> {
-        Rc::new(conventions::facts(self.about()))
-    }
+    fn facts(&self) -> Rc<Facts>;
     /// The papers that the sections of the protocol's rules refer to.
-    fn papers(&self) -> &'static [Paper] {
-        &[]
-    }
+    fn papers(&self) -> &'static [Paper];
     /// The servers and clients of the run.
     fn topology(&self) -> Topology;
 
     /// Its load, fault rules and warm-up.
-    fn extension(&self) -> &Extension {
-        static NONE: Extension = Extension {
-            load: Vec::new(),
-            faults: Vec::new(),
-            warm_up: None,
-            access: Vec::new(),
-            reconnect_after: None,
-            pacing: None,
-            lab: None,
-            moments: Vec::new(),
-            sequence: None,
-            map: None,
-        };
-        &NONE
-    }
+    fn extension(&self) -> &Extension;
 
     /// The virtual time at the cursor, which may be later than the last event.
     fn now(&self) -> SimTime;
@@ -94,9 +75,7 @@ pub trait Run {
     fn script(&self) -> &[Scheduled];
     /// The position in [`Extension::faults`] of the rule that added the entry at `index` of the fault schedule;
     /// `None` for the schedule's own entries.
-    fn rule_of(&self, _index: usize) -> Option<usize> {
-        None
-    }
+    fn rule_of(&self, index: usize) -> Option<usize>;
     /// The number of interventions before the cursor.
     fn applied(&self) -> usize;
     /// Applies an intervention at the cursor. The schedule's own later entries are removed and returned,
@@ -139,43 +118,25 @@ pub trait Run {
     /// Violations found up to the cursor.
     fn violations(&self) -> &[(Moment, Violation)];
     /// How far the property at this position of [`About::properties`] has been checked up to the cursor.
-    fn check_status(&self, _property: u16) -> CheckStatus {
-        CheckStatus::Checked
-    }
+    fn check_status(&self, property: u16) -> CheckStatus;
     /// Operations invoked up to the cursor; see [`OpRow::returned_by`] for their outcome at that point.
     fn history(&self) -> &[OpRow];
     /// The operations in the history that were invoked later than requested, in order.
-    fn deferred(&self) -> &[Deferred] {
-        &[]
-    }
+    fn deferred(&self) -> &[Deferred];
     /// The operations queued for their first attempt at a busy client, each with the time it was requested.
-    fn backlog(&self, _client: NodeId) -> Vec<(SimTime, Operation)> {
-        Vec::new()
-    }
+    fn backlog(&self, client: NodeId) -> Vec<(SimTime, Operation)>;
     /// The first operations of a history that has evicted them, and a step up to which they are complete.
-    fn early_history(&self) -> Option<(Moment, &[OpRow])> {
-        None
-    }
+    fn early_history(&self) -> Option<(Moment, &[OpRow])>;
     /// Counts and latencies of the requests up to the cursor.
-    fn telemetry(&self) -> Telemetry {
-        Telemetry::default()
-    }
+    fn telemetry(&self) -> Telemetry;
     /// The same up to the furthest point that is known, and the time of that point.
-    fn known_telemetry(&self) -> (SimTime, Telemetry) {
-        (self.now(), self.telemetry())
-    }
+    fn known_telemetry(&self) -> (SimTime, Telemetry);
     /// The requests that have arrived and not ended.
-    fn requests_in_flight(&self) -> Vec<InFlight> {
-        Vec::new()
-    }
+    fn requests_in_flight(&self) -> Vec<InFlight>;
     /// The number of requests that a client's users have in flight; `None` if it has no load.
-    fn busy_users(&self, _client: NodeId) -> Option<u32> {
-        None
-    }
+    fn busy_users(&self, client: NodeId) -> Option<u32>;
     /// A server's load; `None` if it has no service time.
-    fn load(&self, _server: NodeId) -> Option<Load> {
-        None
-    }
+    fn load(&self, server: NodeId) -> Option<Load>;
 
     /// A participant's state, with the tail of its log.
     fn node(&self, id: NodeId) -> NodeView {
@@ -219,39 +180,25 @@ pub trait Run {
 
     /// Orders and membership.
     #[doc(hidden)]
-    fn operator(&self) -> &dyn OperatorRun {
-        &()
-    }
+    fn operator(&self) -> &dyn OperatorRun;
     /// How the protocol asks to be displayed.
     #[doc(hidden)]
-    fn display(&self) -> &dyn DisplayRun {
-        &()
-    }
+    fn display(&self) -> &dyn DisplayRun;
     /// What the state at the cursor means.
     #[doc(hidden)]
-    fn state_facts(&self) -> &dyn StateFactsRun {
-        &()
-    }
+    fn state_facts(&self) -> &dyn StateFactsRun;
     /// How its properties are checked.
     #[doc(hidden)]
-    fn checks(&self) -> &dyn ChecksRun {
-        &()
-    }
+    fn checks(&self) -> &dyn ChecksRun;
     /// The state of the simulator itself.
     #[doc(hidden)]
-    fn simulator(&self) -> &dyn SimulatorRun {
-        &()
-    }
-    /// The state of the simulator, to change it; `None` for a run that is implemented elsewhere.
+    fn simulator(&self) -> &dyn SimulatorRun;
+    /// The state of the simulator, to change it.
     #[doc(hidden)]
-    fn simulator_mut(&mut self) -> Option<&mut dyn SimulatorRun> {
-        None
-    }
+    fn simulator_mut(&mut self) -> &mut dyn SimulatorRun;
     /// What only a service map has; `None` for any other run.
     #[doc(hidden)]
-    fn map(&self) -> Option<&dyn MapRun> {
-        None
-    }
+    fn map(&self) -> Option<&dyn MapRun>;
 }
 
 impl dyn Run + '_ {

@@ -16,7 +16,7 @@ use crate::state::session::Session;
 pub(super) fn labs() -> Vec<(&'static str, Session)> {
     let records = gallery().iter().map(|item| (item.path, item.record().expect("it opens")));
     let mut labs = Vec::from_iter(records.filter(|(_, record)| Lab::of(&record.scenario).is_some()));
-    labs.sort_by_key(|(_, record)| record.scenario.extension().lab.is_none());
+    labs.sort_by_key(|(_, record)| record.scenario.extension.lab.is_none());
     labs.into_iter().map(|(path, record)| (path, Session::alone(record).expect("it runs"))).collect()
 }
 

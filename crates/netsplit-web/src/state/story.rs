@@ -27,7 +27,7 @@ pub(crate) fn played_in(millis: f64, speed: Speed) -> SimDuration {
 
 impl Story {
     pub(crate) fn of(scenario: &Scenario) -> Option<Self> {
-        let moments = scenario.extension().into_story();
+        let moments = scenario.extension.story().to_vec();
         (!moments.is_empty()).then_some(Self { moments, opens: scenario.opens, speed: scenario.speed })
     }
 

@@ -12,7 +12,7 @@ use netsplit_view::stage::{groups, wall};
 /// Adds a drawing to each wall that has none, if a line can separate exactly its sides.
 pub fn with_wall_lines(mut record: RunRecord) -> RunRecord {
     let layout = Layout::of(&record);
-    let is_sequence = record.scenario.extension().sequence.is_some();
+    let is_sequence = record.scenario.extension.sequence.is_some();
     for entry in &mut record.script {
         if let (Intervention::SetWall(_, cuts), None) = (&entry.what, &entry.sketch) {
             let with_clients = is_sequence.then(|| sketch_with_clients_at_home(cuts, &layout)).flatten();

@@ -160,7 +160,7 @@ fn compared_runs_are_named_after_their_rates_and_another_protocol_keeps_load_and
     let record = model.session().record();
     let other = alternatives(&record.scenario).into_iter().find(|other| other.title == "Multi-Paxos");
     let other = other.expect("it is offered").instead(record).expect("it opens");
-    assert_eq!(other.scenario.extension(), record.scenario.extension());
+    assert_eq!(other.scenario.extension, record.scenario.extension);
 
     send(&mut model, Msg::Compare(CompareWith::Copy));
     set_rate(&mut model, 45.0);

@@ -119,7 +119,7 @@ fn set_up(arguments: &AskArguments, opened: &mut Opened, err: &mut dyn Write) ->
     }
     let mut until = arguments.until;
     if system.needs_whole_run(&opened.record) {
-        if opened.item.is_some() && given.scenario.extension().load.is_empty() {
+        if opened.item.is_some() && given.scenario.extension.load.is_empty() {
             // Such a scenario is as long as somebody may want to watch it.
             let last = given.script.last().map_or(SimTime::ZERO, |entry| entry.at);
             let end = OUTAGE[2].max(last + PHASE).max(system.fault.end_of_run());

@@ -37,7 +37,7 @@ pub(in crate::find) fn record(base: &RunRecord, servers: u16, clients: usize) ->
 /// The different operations that the scenario's clients ask for, apart from the values that they write.
 pub(in crate::find) fn operations(base: &RunRecord) -> Vec<Operation> {
     let (scenario, topology) = (&base.scenario, base.scenario.topology());
-    let extension = scenario.extension();
+    let extension = &scenario.extension;
     let mut asked = Vec::new();
     for (id, client) in topology.clients().zip(&scenario.clients) {
         for index in 0..SAMPLED {

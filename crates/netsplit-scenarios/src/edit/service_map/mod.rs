@@ -15,7 +15,7 @@ use crate::registry;
 /// The longest time that a part of a scenario's map waits before it repeats a request; `None` without a valid map.
 pub fn retry_wait(scenario: &Scenario) -> Option<SimDuration> {
     let read = registry::find(&scenario.protocol)?.outline?;
-    read(&scenario.extension().map?).ok().map(|outline| outline.retry_wait)
+    read(scenario.extension.map.as_ref()?).ok().map(|outline| outline.retry_wait)
 }
 
 /// The settings of a part at the cursor: those of its last change, or else those at the start.
@@ -39,9 +39,6 @@ impl Scenario {
     /// Its service map.
     #[doc(hidden)]
     pub fn map(&self) -> Option<Result<Map, Problem>> {
-        match self.checked_extension() {
-            Ok(extension) => extension.map.map(|embedded| Map::of(&embedded).cloned()),
-            Err(error) => Some(Err(edit::problem(error.to_string()))),
-        }
+        self.extension.map.as_ref().map(|embedded| Map::of(embedded).cloned())
     }
 }

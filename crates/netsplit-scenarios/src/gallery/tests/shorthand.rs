@@ -137,7 +137,7 @@ fn params_beside(preset: &str, record: &RunRecord) -> Map<String, Value> {
     let base = RunRecord::from_json(&named.to_string()).expect("a preset is valid").scenario.params;
     let differs = |(name, value): &(&String, &ParamValue)| base.get(*name) != Some(value);
     let mut params = Map::from_iter([(presets::PARAMETER.to_owned(), preset.into())]);
-    for (name, value) in record.scenario.protocol_params().filter(differs) {
+    for (name, value) in record.scenario.params.iter().filter(differs) {
         params.insert(name.clone(), json!(value));
     }
     params

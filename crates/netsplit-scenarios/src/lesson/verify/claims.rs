@@ -39,7 +39,7 @@ pub(super) fn problem(lesson: &Lesson, position: usize) -> Option<MarkdownError>
 
 fn check_prediction(lesson: &Lesson, step: usize, predict: &Predict, student: Option<&Student>) -> Checked {
     let record = lesson.revealing(step, predict, student)?;
-    if record.scenario.extension().sequence.is_some() {
+    if record.scenario.extension.sequence.is_some() {
         return Err(
             "a sequence shows its results, so there is nothing to predict; use a goal or a question".into()
         );

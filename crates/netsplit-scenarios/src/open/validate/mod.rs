@@ -7,7 +7,6 @@ mod map;
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::describe::Facts;
 use netsplit_sim::describe::{About, BadSetting, Settings};
-use netsplit_sim::extension::Extension;
 use netsplit_sim::id::{Link, NodeId, Topology};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::time::SimDuration;
@@ -28,7 +27,8 @@ pub(crate) fn validate(record: &RunRecord) -> Result<(&'static Registered, Setti
     let scenario = &record.scenario;
     let protocol = registry::find(&scenario.protocol).ok_or_else(|| unknown_protocol(&scenario.protocol))?;
     let topology = scenario.topology();
-    let extension = scenario.checked_extension()?;
+    scenario.check_extension_limits()?;
+    let extension = &scenario.extension;
     let outline = map::checked_map(scenario, extension.map.as_ref(), protocol)?;
     check_participants(scenario, topology)?;
     check_opening(scenario)?;
@@ -42,7 +42,7 @@ pub(crate) fn validate(record: &RunRecord) -> Result<(&'static Registered, Setti
         outline.map(|outline| (outline.changes, "changes")).or(calls),
     )?;
     check_expectations(&record.expect, topology)?;
-    let (settings, Description { about, facts }) = settings(scenario, extension, protocol)?;
+    let (settings, Description { about, facts }) = settings(scenario, protocol)?;
     check_kinds(scenario, about)?;
     check_deletes(record, &facts)?;
     for (index, entry) in record.script.iter().enumerate() {
@@ -55,14 +55,10 @@ pub(crate) fn validate(record: &RunRecord) -> Result<(&'static Registered, Setti
 }
 
 /// The settings, and the protocol's description with them.
-fn settings(
-    scenario: &Scenario,
-    extension: Extension,
-    protocol: &Registered,
-) -> Result<(Settings, Description), OpenError> {
+fn settings(scenario: &Scenario, protocol: &Registered) -> Result<(Settings, Description), OpenError> {
     let (about, topology) = ((protocol.about)(), scenario.topology());
     let mut settings = about.settings(&scenario.params, &scenario.flaws).map_err(bad_setting)?;
-    settings.extend(extension);
+    settings.extend(scenario.extension.clone());
     let configured = (protocol.about_with)(&settings, topology).map_err(|error| match error {
         BadSetting::Combination(problem) if scenario.has_map() => impossible("map", one_line(&problem)),
         error => bad_setting(error),
@@ -147,7 +143,7 @@ fn check_opening(scenario: &Scenario) -> Result<(), OpenError> {
         return Err(impossible("point", "`point` must be between `opens` and `until`"));
     }
     let mut earliest = scenario.opens;
-    for (index, moment) in scenario.extension().into_story().iter().enumerate() {
+    for (index, moment) in scenario.extension.story().iter().enumerate() {
         if !(earliest..=scenario.until).contains(&moment.at) {
             let problem = "list the moments in the order of their times, between `opens` and `until`";
             return Err(impossible(format!("moments[{index}].at"), problem));

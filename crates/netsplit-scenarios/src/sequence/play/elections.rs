@@ -1,7 +1,6 @@
 //! The lines about elections. One is impossible only for a reason that no further candidacy can remove.
 
 use netsplit_sim::describe::sequence_facts::ConsensusFacts;
-use netsplit_sim::describe::state_facts::SideFacts;
 use netsplit_sim::id::{Link, NodeId};
 use netsplit_sim::run::Status;
 use netsplit_words::say;
@@ -138,7 +137,7 @@ impl Player<'_> {
     fn is_quorum(&self, facts: &ConsensusFacts, servers: &Nodes) -> bool {
         match facts.promises_needed {
             Some(needed) => servers.len() >= needed,
-            None => SideFacts::of(&*self.run, servers).able,
+            None => self.run.state_facts().side(servers).able,
         }
     }
 

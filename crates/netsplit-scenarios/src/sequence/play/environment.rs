@@ -165,7 +165,7 @@ impl Player<'_> {
         let from = self.run.now();
         let period = [from, from + time];
         self.past.waits.push(period);
-        self.run.simulator_mut().expect("the run is this simulator's").add_wait(period);
+        self.run.simulator_mut().add_wait(period);
         let waited = self.with_changes_told(|player| {
             player.pass_time(from + time)?;
             player.settle(Filter::All)

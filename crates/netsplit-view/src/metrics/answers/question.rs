@@ -154,7 +154,7 @@ impl Question {
     /// The question that a run opens on: about its writes, or about its reads if its loads only read.
     #[doc(hidden)]
     pub fn opening(record: &RunRecord) -> Self {
-        let load = record.scenario.extension().load;
+        let load = &record.scenario.extension.load;
         let only_reads = !load.is_empty()
             && load.len() == record.scenario.clients.len()
             && load.iter().all(|users| u64::from(users.reads_ppm) == PPM)

@@ -103,6 +103,19 @@ impl NodeLabels {
         space.labels
     }
 
+    /// The labels of the servers alone.
+    #[cfg(test)]
+    pub(crate) fn of_servers(
+        picture: &StagePicture,
+        board: &Board,
+        sizes: Sizes,
+        reserved: Vec<Area>,
+    ) -> Self {
+        let mut space = Space::new(picture, board, sizes, reserved);
+        space.place_stores(picture, sizes);
+        space.labels
+    }
+
     /// Also places the data that has found no room beside its server. If it must stand further away, it becomes one
     /// row of text with the server's name.
     pub(crate) fn place_all_data(

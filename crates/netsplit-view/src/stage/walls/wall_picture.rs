@@ -249,8 +249,6 @@ fn sides_under(
 
 /// What these servers can do on their own. Crashed servers do not count.
 pub(crate) fn side_view(run: &dyn Run, part: &BTreeSet<NodeId>) -> SideFacts {
-    SideFacts::of(
-        run,
-        &BTreeSet::from_iter(part.iter().copied().filter(|&id| run.status(id) != Status::Crashed)),
-    )
+    run.state_facts()
+        .side(&BTreeSet::from_iter(part.iter().copied().filter(|&id| run.status(id) != Status::Crashed)))
 }

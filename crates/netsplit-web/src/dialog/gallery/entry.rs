@@ -107,7 +107,7 @@ impl Entry {
                 let lesson = item.lesson().ok()?;
                 let first = lesson.record(0, None).ok()?;
                 // Nothing happens in a first puzzle until it is solved, whereas the last has given lines.
-                match lesson.goals().last().filter(|_| first.scenario.extension().sequence.is_some()) {
+                match lesson.goals().last().filter(|_| first.scenario.extension.sequence.is_some()) {
                     Some((step, _)) => lesson.record(step, None).ok(),
                     None => Some(first),
                 }

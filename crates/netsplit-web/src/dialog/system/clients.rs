@@ -113,7 +113,7 @@ fn retries(form: &Form, id: NodeId, record: &RunRecord) -> Html {
         number(say!("Back-off, ms"), MILLIS, policy.backoff.0, |it, nanos| it.backoff.0 = nanos),
         number(say!("Jitter, %"), PERCENT, policy.jitter_ppm.into(), |it, ppm| it.jitter_ppm = ppm as u32),
     ];
-    fields.extend(record.scenario.extension().users(id).map(|users| load::retry_budget(form, users)));
+    fields.extend(record.scenario.extension.users(id).map(|users| load::retry_budget(form, users)));
     fields.push(remark(say!(
         "The back-off doubles with each retry, and jitter shortens it at random. A retry is a new operation, so a write may take effect twice."
     )));

@@ -79,7 +79,7 @@ fn thousandths(rate: Rate) -> u64 {
 pub(super) fn total(form: &Form, record: &RunRecord) -> Html {
     let set: Setter<u64> = Rc::new(|record, total| load_setup::set_total_rate(record, rate(total)));
     let shown = load_setup::total_thousandths(record);
-    let ordinary = record.scenario.clients.len() - record.scenario.extension().load.len();
+    let ordinary = record.scenario.clients.len() - record.scenario.extension.load.len();
     let how = match (shown, ordinary) {
         (None, _) => {
             say!("A rate replaces the workloads below. The clients share it, and the run then lasts 30 s.")

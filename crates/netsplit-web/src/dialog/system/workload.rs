@@ -108,7 +108,7 @@ impl Pace {
 
 pub(super) fn draw(form: &Form, id: NodeId, record: &RunRecord, functions: &'static [Function]) -> Html {
     let workload = &record.scenario.clients[usize::from(id.index())].workload;
-    let (rate, what) = match record.scenario.extension().users(id) {
+    let (rate, what) = match record.scenario.extension.users(id) {
         Some(users) => {
             let mut rate = vec![pattern(form, id, Shape::of(users) as usize)];
             rate.extend(load::fields(form, users));
@@ -131,7 +131,7 @@ fn pattern(form: &Form, id: NodeId, selected: usize) -> Html {
 
 /// Changes the pace of a client's workload. A client with a load gets a workload with the same mix instead.
 fn change_pace(record: &mut RunRecord, id: NodeId, change: impl FnOnce(&mut Pace)) {
-    let usual = record.scenario.extension().users(id).map_or_else(|| record.usual_mix(), Users::mix);
+    let usual = record.scenario.extension.users(id).map_or_else(|| record.usual_mix(), Users::mix);
     load_setup::remove_load(record, id);
     let Some(client) = client(record, id) else { return };
     let mut pace = Pace::of(&client.workload);

@@ -134,7 +134,7 @@ pub(super) fn change(session: &mut Session, edit: &dyn Fn(&mut RunRecord)) -> Re
 }
 
 fn is_tuned(record: &RunRecord) -> bool {
-    record.scenario.extension().pacing.is_some()
+    record.scenario.extension.pacing.is_some()
 }
 
 /// Whether a paced run gets regions, a load or another workload. Its short timeouts would fail healthy requests, and

@@ -141,10 +141,8 @@ impl Branch {
     fn keep_budget(&mut self) {
         let mut memory = self.run.memory();
         if memory.limits != IDLE {
-            if budget::has_too_many_keyframes(&memory)
-                && let Some(simulator) = self.run.simulator_mut()
-            {
-                simulator.thin_keyframes();
+            if budget::has_too_many_keyframes(&memory) {
+                self.run.simulator_mut().thin_keyframes();
                 memory = self.run.memory();
             }
             self.run.limit(budget::shown(&memory));

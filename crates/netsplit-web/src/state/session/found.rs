@@ -65,7 +65,7 @@ impl Session {
         let mut subject = with_protocol_of(found.map_or(now, |found| &*found.subject), now);
         if subject.scenario.clients.is_empty() {
             subject.scenario.clients.clone_from(&now.scenario.clients);
-            subject.change_extension(|extension| extension.load = now.scenario.extension().load);
+            subject.change_extension(|extension| extension.load.clone_from(&now.scenario.extension.load));
         }
         subject.script.retain(|entry| !entry.muted && !is_fault(&entry.what));
         subject.change_extension(|extension| extension.faults.clear());
@@ -85,15 +85,14 @@ fn has_same_system(found: &RunRecord, now: &RunRecord) -> bool {
     let (then, scenario) = (&found.scenario, &now.scenario);
     (&then.protocol, then.nodes) == (&scenario.protocol, scenario.nodes)
         && (then.clients.is_empty()
-            || (then.clients == scenario.clients && then.extension().load == scenario.extension().load))
+            || (then.clients == scenario.clients && then.extension.load == scenario.extension.load))
         && found.system_model() == now.system_model()
 }
 
 /// The record with the code, parameters and flaws of another. A script also determines the title.
 pub fn with_protocol_of(record: &RunRecord, other: &RunRecord) -> RunRecord {
-    let (mut record, extension) = (record.clone(), record.scenario.extension());
+    let mut record = record.clone();
     record.scenario.params.clone_from(&other.scenario.params);
-    record.scenario.set_extension(&extension);
     record.scenario.flaws.clone_from(&other.scenario.flaws);
     record.scenario.title.clone_from(&other.scenario.title);
     record

@@ -163,7 +163,7 @@ impl Session {
     /// Whether parameters or flaws differ from those of the run that was opened.
     pub fn modified(&self) -> bool {
         let (now, then) = (self.scenario(), &self.opened.scenario);
-        now.protocol_params().ne(then.protocol_params()) || now.flaws != then.flaws
+        now.params != then.params || now.flaws != then.flaws
     }
 
     /// The positions of all nodes. Those of a graph depend on the stage's size, so only a scene has them.

@@ -41,8 +41,8 @@ pub(super) fn by_setup(one: &Scenario, other: &Scenario, about: &About) -> Optio
     });
     let added = one.flaws.difference(&other.flaws).map(|flaw| say!("with the flaw {flaw}", flaw));
     let missing = other.flaws.difference(&one.flaws).map(|flaw| say!("without the flaw {flaw}", flaw));
-    let (mine, theirs) = (one.extension(), other.extension());
-    let extension = [load_apart(&mine, &theirs), rule_apart(&mine, &theirs)].into_iter().flatten();
+    let (mine, theirs) = (&one.extension, &other.extension);
+    let extension = [load_apart(mine, theirs), rule_apart(mine, theirs)].into_iter().flatten();
     let parts: Vec<String> =
         seed.into_iter().chain(params).chain(added).chain(missing).chain(extension).collect();
     (!parts.is_empty()).then(|| clipped(&parts.join(", ")))

@@ -118,7 +118,7 @@ impl Layout {
         let homes: Vec<_> = record.scenario.clients.iter().map(|client| client.home).collect();
         let mut layout = Self::new(record.scenario.topology(), &homes);
         let topology = layout.topology;
-        layout.loaded = record.scenario.extension().load.iter().map(|users| users.client).collect();
+        layout.loaded = record.scenario.extension.load.iter().map(|users| users.client).collect();
         if topology.clients > MOST_CLIENTS {
             let region = |id: NodeId| record.regions().map(|regions| regions.of(id));
             let first =

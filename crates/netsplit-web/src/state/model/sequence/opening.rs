@@ -52,7 +52,7 @@ impl Model {
     /// Opens the sequence that the run was made from, at the line after which it opens.
     pub(crate) fn back_to_sequence(&mut self) -> Result<Effects, Missing> {
         let scenario = &self.session().opened().scenario;
-        let Some(source) = scenario.extension().sequence else { return Ok(Effects::default()) };
+        let Some(source) = scenario.extension.sequence.clone() else { return Ok(Effects::default()) };
         let opens = scenario.opens;
         sequence::needs(&source.text)?;
         Ok(self.open_text(&source.text, |draft| draft.line_of(draft.step_at_time(opens)), Origin::Inside))

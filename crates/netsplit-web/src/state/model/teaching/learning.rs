@@ -196,7 +196,7 @@ impl Learning {
         let Some(ours) = self.original(run_of).map(with_wall_lines) else { return false };
         let mut here = self.lesson.goals().filter(|(step, _)| self.lesson.run_of(*step) == run_of);
         // A text that does not count yet is still the student's work on this step.
-        let are_sequences = [&ours, record].iter().all(|it| it.scenario.extension().sequence.is_some());
+        let are_sequences = [&ours, record].iter().all(|it| it.scenario.extension.sequence.is_some());
         are_sequences
             || ours == *record
             || here.any(|(_, goal)| differences(&ours, record, self.lesson.may(goal)).is_empty())
