@@ -35,7 +35,6 @@ fn the_table_has_the_figures_of_the_code() {
     let limits = [
         ("Bytes after the `#` of a link", document::FRAGMENT_BYTES as u64),
         ("Bytes of JSON, in a file or unpacked from a link", document::DOCUMENT_BYTES as u64),
-        ("Levels of nesting in the JSON", document::DEPTH as u64),
         ("Servers", document::NODES),
         ("Clients", document::CLIENTS as u64),
         ("Regions", run::REGIONS as u64),

@@ -10,6 +10,7 @@ use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
+use netsplit_scenarios::input::text::NotText;
 use same_file::Handle;
 
 /// The path that stands for standard input.
@@ -41,13 +42,27 @@ pub(crate) fn begin_command() {
 }
 
 /// Reads at most this many bytes of a file, or of standard input if the path is `-`.
-pub(crate) fn read(path: &Path, most: u64) -> io::Result<Vec<u8>> {
+fn read(path: &Path, most: u64) -> io::Result<Vec<u8>> {
     let input: Box<dyn Read> =
         if path == Path::new(STANDARD_INPUT) { Box::new(io::stdin()) } else { Box::new(File::open(path)?) };
     OPENED.with_borrow_mut(|opened| opened.push((path.to_owned(), Role::Input)));
     let mut bytes = Vec::new();
     input.take(most).read_to_end(&mut bytes)?;
     Ok(bytes)
+}
+
+/// Reads text in UTF-8, or in UTF-16 with a byte-order mark. Of a file with more than `most` bytes of text, it returns
+/// enough to show that.
+pub(crate) fn read_text(path: &Path, most: Option<usize>) -> Result<String> {
+    // UTF-16 has up to two bytes for each of UTF-8, and its mark.
+    let limit = most.map_or(u64::MAX, |most| 2 * (most as u64 + 2));
+    let bytes = read(path, limit)?;
+    let (text, _, is_malformed) = encoding_rs::UTF_8.decode(&bytes);
+    // The limit may have cut a character.
+    if is_malformed && (bytes.len() as u64) < limit {
+        return Err(NotText.into());
+    }
+    Ok(text.into_owned())
 }
 
 /// What an earlier command may have left where this one writes. It does not become an input.

@@ -7,7 +7,6 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
-use netsplit_scenarios::input::text;
 use netsplit_view::picture::caption;
 
 use crate::files::{self, NamedBy};
@@ -35,8 +34,7 @@ impl Illustrated<'_> {
         fs::create_dir_all(self.folder()).with_context(|| self.folder().display().to_string())?;
         files::ensure_replaceable(self.path, NamedBy::User)?;
         let earlier = files::earlier_output(self.path)?.unwrap_or_default();
-        // A file that is not text shows no pictures.
-        let earlier = text::decode(&earlier).unwrap_or_default();
+        let (earlier, ..) = encoding_rs::UTF_8.decode(&earlier);
         let mut pictures = Vec::new();
         for (svg, number) in self.pictures.iter().zip(1..) {
             let path = self.picture_path(number);

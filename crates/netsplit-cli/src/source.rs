@@ -179,11 +179,9 @@ fn text(what: &str, most: usize) -> Result<Option<(String, String)>> {
     Ok(Some((name.to_owned(), read(Path::new(what), Some(most)).with_context(|| name.to_owned())?)))
 }
 
-/// Reads a file, or standard input if the path is `-`, and decodes it regardless of which program saved it.
+/// Reads a file, or standard input if the path is `-`, as clean text.
 pub(crate) fn read(path: &Path, most: Option<usize>) -> Result<String> {
-    // One byte over the limit is enough to reject the input, and some encodings use two bytes per character.
-    let most = most.map_or(u64::MAX, |most| 2 * (most as u64 + 1));
-    Ok(text::decode(&files::read(path, most)?)?.into_owned())
+    Ok(text::clean(&files::read_text(path, most)?).into_owned())
 }
 
 /// Opens the contents of a file: a scenario, a run, a trace (whose run opens where the trace ended), a

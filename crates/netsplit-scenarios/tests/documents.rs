@@ -351,7 +351,7 @@ fn too_much_of_anything_is_refused() {
         "script[0].do.wall.sketch.path must be a list of at most 200",
     );
     refuses(&" ".repeat(limits::DOCUMENT_BYTES + 1), "exceeds the size limit of 8388608 bytes");
-    refuses(&format!("{}{}", "[".repeat(33), "]".repeat(33)), "nested more than 32 levels deep");
+    refuses(&format!("{}{}", "[".repeat(9_000), "]".repeat(9_000)), "invalid JSON at line 1, column 128");
 }
 
 #[test]

@@ -21,8 +21,9 @@ impl Situation {
     /// `changes` are parameters, as `NAME=VALUE`.
     pub fn record(&self, seed: u64, changes: &[String]) -> Result<RunRecord> {
         let name = || self.path.display().to_string();
-        let mut record = RunRecord::from_json(&text::decode(&fs::read(&self.path).with_context(name)?)?)
-            .with_context(name)?;
+        let mut record =
+            RunRecord::from_json(&text::clean(&fs::read_to_string(&self.path).with_context(name)?))
+                .with_context(name)?;
         ensure!(record.scenario.protocol == "raft", "{} is no scenario of Raft", name());
         record.set_seed(seed);
         for change in AS_REAL.into_iter().chain(changes.iter().map(String::as_str)) {

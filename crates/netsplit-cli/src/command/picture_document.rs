@@ -29,13 +29,13 @@ pub(super) fn write(arguments: &PictureArguments, target: &Path, err: &mut dyn W
         bail!("each fence of a document says itself what it shows; leave out {option}");
     }
     let source = Path::new(arguments.what.trim());
-    let bytes = files::read(source, u64::MAX).with_context(|| source.display().to_string())?;
-    let figures = fences::find(source, &text::decode(&bytes).with_context(|| source.display().to_string())?);
+    let written = files::read_text(source, None).with_context(|| source.display().to_string())?;
+    let figures = fences::find(source, &text::clean(&written));
     if let Some(exit) = check_figures::report(source, &figures, err)? {
         writeln!(err, "netsplit: a figure fails or is not checked, so nothing was written")?;
         return Ok(exit);
     }
-    let lines = Lines::of(&bytes);
+    let lines = Lines::of(&written);
     let mut pictures = Vec::new();
     let mut replacements = Vec::new();
     for (fence, number) in figures.fences.iter().zip(1..) {
@@ -54,7 +54,7 @@ pub(super) fn write(arguments: &PictureArguments, target: &Path, err: &mut dyn W
         replacements.push(image.in_place_of(fence, &lines));
         pictures.push(svg);
     }
-    let document = lines.with(&replacements);
+    let document = lines.with(&replacements).into_bytes();
     Illustrated { path: target, document, pictures, is_exam: arguments.question }.save()?;
     Ok(Exit::Fine)
 }

@@ -235,8 +235,8 @@ fn a_student_who_met_two_goals_is_listed_for_each() {
 #[test]
 fn a_file_that_is_no_text_is_refused() {
     let path = file("answers.xlsx");
-    fs::write(&path, b"PK\x03\x04\x14\0\x06\0").expect("target/ can be written to");
+    fs::write(&path, b"PK\x03\x04\x14\0\x06\0\x08\0\0\0!\0\xdf\xa4\xd2l").expect("target/ can be written to");
     let called = netsplit(&["check-solution", "--file", path.to_str().expect("its path is plain")]);
     assert_eq!(called.code, 2, "{called:?}");
-    assert!(called.err.contains("answers.xlsx: ") && called.err.contains("save it as CSV"), "{}", called.err);
+    assert!(called.err.contains("answers.xlsx: ") && called.err.contains("“CSV UTF-8”"), "{}", called.err);
 }

@@ -89,18 +89,18 @@ fn a_picture_stays_in_its_container_and_apart_from_its_neighbours() {
 }
 
 #[test]
-fn a_document_keeps_its_encoding() {
+fn a_document_in_utf16_becomes_one_in_utf8() {
     let [notes, expected] =
-        ["Größe\n\n```netsplit\ncp Ä B\n```\n", "Größe\n\n![cp &#196; B](./out-1.svg \"Netsplit\")\n"];
+        ["Größe\n\n```netsplit\ncp Ä B\n```\n", "Größe\n\n![cp Ä B](./out-1.svg \"Netsplit\")\n"];
     let encodings: [fn(&str) -> Vec<u8>; 3] = [
-        |text| text.chars().map(|letter| letter as u8).collect(),
+        |text| text.as_bytes().to_vec(),
         |text| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect(),
         |text| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_be_bytes).collect(),
     ];
     for encoded in encodings {
         let folder = folder("encodings", &encoded(notes));
         assert_eq!(built(&folder, "out.md", &[]).code, 0);
-        assert_eq!(fs::read(folder.join("out.md")).unwrap(), encoded(expected));
+        assert_eq!(text(&folder, "out.md"), expected);
     }
 }
 

@@ -25,7 +25,6 @@ fn saved(text: &str) -> Vec<Vec<u8>> {
         text.replace('\n', "\r").into_bytes(),
         marked.encode_utf16().flat_map(u16::to_le_bytes).collect(),
         marked.encode_utf16().flat_map(u16::to_be_bytes).collect(),
-        text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
         [text, "\n\n\0\0"].concat().into_bytes(),
     ]
 }
@@ -41,7 +40,8 @@ fn a_scenario_is_the_same_however_it_was_saved() {
         assert_eq!((found.code, &found.out), (0, &expected.out), "{bytes:x?}: {}", found.err);
     }
     let windows = text.replace("A test", "Größe").chars().map(|letter| letter as u8).collect::<Vec<_>>();
-    assert_eq!(digest("windows.json", &windows).out, expected.out);
+    let refused = digest("windows.json", &windows);
+    assert!(refused.code == 2 && refused.err.contains("“CSV UTF-8”"), "{refused:?}");
 }
 
 #[test]

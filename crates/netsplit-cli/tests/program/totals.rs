@@ -80,10 +80,7 @@ proptest! {
             for line in [header.to_owned()].into_iter().chain(rows) {
                 writer.write_record(line.replace("GIVEN", &given).split('|')).expect("memory takes it");
             }
-            let text = String::from_utf8(writer.into_inner().expect("it is written")).expect("it is text");
-            // The spreadsheet saves Windows-1252.
-            let bytes = if delimiter == b';' { text.chars().map(|it| it as u8).collect() } else { text.into_bytes() };
-            std::fs::write(&path, bytes).expect("target/ can be written to");
+            std::fs::write(&path, writer.into_inner().expect("it is written")).expect("target/ can be written to");
             let called = netsplit(&["check-solution", "--totals", "--lesson", "first-cut", "--file", &path.to_string_lossy()]);
             assert_eq!(column(&called, 3), Vec::from_iter(class.iter().map(|it| answers[*it].1)), "{header}: {called:?}");
             assert!(column(&called, 1).iter().enumerate().all(|(who, id)| id.starts_with(&format!("s{who}"))), "{called:?}");

@@ -16,9 +16,6 @@ pub enum OpenError {
         /// Column number, starting at one.
         column: usize,
     },
-    /// The document is nested too deeply.
-    #[error("{}", say!("this document is nested more than {it} levels deep, which no scenario needs", it = _0))]
-    TooDeep(usize),
     /// The document is too large.
     #[error("{}", say!("this document exceeds the size limit of {it} bytes", it = _0))]
     TooLarge(usize),

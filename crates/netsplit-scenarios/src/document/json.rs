@@ -11,9 +11,6 @@ pub fn parse(text: &str) -> Result<Value, OpenError> {
         return Err(OpenError::TooLarge(limits::DOCUMENT_BYTES));
     }
     let text = strict(text);
-    if depth(&text) > limits::DEPTH {
-        return Err(OpenError::TooDeep(limits::DEPTH));
-    }
     let mut document: Value = serde_json::from_str(&text).map_err(|error| not_json(&text, &error))?;
     if let Some(fields) = document.as_object_mut() {
         fields.remove("$schema");
@@ -47,21 +44,4 @@ pub fn strict(text: &str) -> String {
         bytes[at] = b'\n';
     }
     String::from_utf8_lossy(&bytes).into_owned()
-}
-
-/// The maximum bracket nesting depth of `text`, ignoring brackets inside strings.
-fn depth(text: &str) -> usize {
-    let (mut depth, mut deepest, mut quoted, mut escaped) = (0_usize, 0, false, false);
-    for byte in text.bytes() {
-        match byte {
-            _ if escaped => escaped = false,
-            b'\\' if quoted => escaped = true,
-            b'"' => quoted = !quoted,
-            b'[' | b'{' if !quoted => depth += 1,
-            b']' | b'}' if !quoted => depth = depth.saturating_sub(1),
-            _ => {}
-        }
-        deepest = deepest.max(depth);
-    }
-    deepest
 }

@@ -11,8 +11,6 @@ pub const FRAGMENT_BYTES: usize = 64 * 1024;
 pub const DOCUMENT_BYTES: usize = 8 * 1024 * 1024;
 /// Maximum size of a service map, in bytes of JSON without spaces.
 pub(crate) const MAP_BYTES: usize = 256 * 1024;
-/// Maximum nesting depth of a document.
-pub const DEPTH: usize = 32;
 
 /// Maximum number of servers. The minimum is one.
 pub const NODES: u64 = 100;

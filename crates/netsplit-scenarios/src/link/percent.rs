@@ -2,46 +2,22 @@
 
 use std::borrow::Cow;
 
-/// Decodes one layer of escaping. Malformed input is returned unchanged.
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+
+/// What is escaped at the end of an item, where link detectors would drop punctuation.
+const AT_THE_END: &AsciiSet =
+    &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'~').remove(b'/').remove(b'@');
+/// What would end an item, or is not allowed in a fragment.
+const INSIDE: &AsciiSet =
+    &AT_THE_END.remove(b'.').remove(b':').remove(b'!').remove(b',').remove(b';').remove(b'?');
+
+/// Decodes one layer of escaping. If the result is not text, returns the input.
 pub fn decode(text: &str) -> Cow<'_, str> {
-    if !text.contains('%') {
-        return Cow::Borrowed(text);
-    }
-    unescape(text.as_bytes())
-        .and_then(|bytes| String::from_utf8(bytes).ok())
-        .map_or(Cow::Borrowed(text), Cow::Owned)
+    percent_decode_str(text).decode_utf8().unwrap_or(Cow::Borrowed(text))
 }
 
-fn unescape(mut text: &[u8]) -> Option<Vec<u8>> {
-    let mut bytes = Vec::with_capacity(text.len());
-    while let Some((&first, rest)) = text.split_first() {
-        if first == b'%' {
-            let (high, low) = (hex(*rest.first()?)?, hex(*rest.get(1)?)?);
-            bytes.push(high << 4 | low);
-            text = &rest[2..];
-        } else {
-            bytes.push(first);
-            text = rest;
-        }
-    }
-    Some(bytes)
-}
-
-fn hex(digit: u8) -> Option<u8> {
-    char::from(digit).to_digit(16).map(|value| value as u8)
-}
-
-/// Escapes characters that would end an item or are not allowed in a fragment. Trailing punctuation is
-/// escaped too, because link detectors would drop it.
+/// Escapes a text as an item of a fragment.
 pub fn encode(text: &str) -> String {
-    let mut escaped = String::with_capacity(text.len());
-    for (at, byte) in text.bytes().enumerate() {
-        let is_last = at + 1 == text.len();
-        if byte.is_ascii_alphanumeric() || b"-_~/@".contains(&byte) || b".:!,;?".contains(&byte) && !is_last {
-            escaped.push(char::from(byte));
-        } else {
-            escaped.push_str(&format!("%{byte:02X}"));
-        }
-    }
-    escaped
+    let (start, last) = text.split_at(text.char_indices().next_back().map_or(0, |(at, _)| at));
+    utf8_percent_encode(start, INSIDE).chain(utf8_percent_encode(last, AT_THE_END)).collect()
 }

@@ -1,8 +1,8 @@
 //! Opening a file that the user chose, dropped or named by URL: a document, a history, or an image that
 //! contains a link.
 
-use std::borrow::Cow;
-
+use gloo::file::Blob;
+use gloo::file::futures::{read_as_bytes, read_as_text};
 use netsplit_scenarios::input::text::{self, NotText};
 use netsplit_view::format;
 use netsplit_words::say;
@@ -35,7 +35,8 @@ pub fn fetch(app: &AppHandle, address: String, fragment: String) {
 }
 
 async fn fetched(address: &str) -> Option<Result<String, NotText>> {
-    text_of(response(address).await?.array_buffer().ok()?).await
+    let blob = wasm_bindgen_futures::JsFuture::from(response(address).await?.blob().ok()?).await.ok()?;
+    text_of(blob.unchecked_ref()).await
 }
 
 /// `None` unless the request succeeds.
@@ -46,11 +47,15 @@ pub(super) async fn response(address: &str) -> Option<web_sys::Response> {
     response.ok().then_some(response)
 }
 
-/// Decodes a file as text, whichever program saved it; `None` if the browser cannot read it.
-async fn text_of(bytes: js_sys::Promise) -> Option<Result<String, NotText>> {
-    let bytes = wasm_bindgen_futures::JsFuture::from(bytes).await.ok()?;
-    let bytes = js_sys::Uint8Array::new(&bytes).to_vec();
-    Some(text::decode(&bytes).map(Cow::into_owned))
+/// Lets the browser decode a file as UTF-8 or marked UTF-16; `None` if it cannot read the file.
+async fn text_of(file: &web_sys::Blob) -> Option<Result<String, NotText>> {
+    // A slice has no type, so a server's wrong charset cannot garble it.
+    let file = Blob::from(file.slice().ok()?);
+    let text = read_as_text(&file).await.ok()?;
+    // The browser reports no error, and a valid file may contain the replacement character itself.
+    let is_malformed = text.contains(char::REPLACEMENT_CHARACTER)
+        && str::from_utf8(&read_as_bytes(&file).await.ok()?).is_err();
+    Some(if is_malformed { Err(NotText) } else { Ok(text::clean(&text).into_owned()) })
 }
 
 fn not_opened(name: &str, reason: NotText) -> Msg {
@@ -62,7 +67,7 @@ fn not_opened(name: &str, reason: NotText) -> Msg {
 pub fn read_file(app: &AppHandle, file: web_sys::File) {
     let app = app.clone();
     wasm_bindgen_futures::spawn_local(async move {
-        match text_of(file.array_buffer()).await {
+        match text_of(&file).await {
             Some(Ok(text)) => open_text(app, Some(file.name()), text),
             Some(Err(reason)) => app.send(not_opened(&file.name(), reason)),
             None => app.send(Msg::Warn(say!("The file could not be read.").to_owned())),
@@ -102,7 +107,7 @@ async fn text_of_class(file: &web_sys::File) -> Result<String, String> {
             most = CLASS_MEGABYTES
         ));
     }
-    let text = text_of(file.array_buffer()).await;
+    let text = text_of(file).await;
     text.ok_or(say!("it cannot be read; if it is a folder, drop the files in it"))?
         .map_err(|reason| reason.to_string())
 }
