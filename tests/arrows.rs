@@ -231,6 +231,15 @@ fn the_page_names_no_parameter_of_a_lab() {
     }
 }
 
+/// Only the names that the manual shows are stable, so no item needs to be hidden or kept for old programs.
+#[test]
+fn no_item_is_deprecated_or_hidden_except_for_a_macro() {
+    let all = sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates"));
+    for (path, text) in all.iter().filter(|(path, _)| !path.ends_with("netsplit-words/src/lib.rs")) {
+        assert!(!text.contains("#[deprecated") && !text.contains("doc(hidden)"), "in {path}");
+    }
+}
+
 #[test]
 fn only_the_conventions_decide_by_colour() {
     let all = sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates"));

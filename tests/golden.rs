@@ -21,7 +21,7 @@ const SEEDS: u64 = 20;
 
 /// A line of the golden file.
 #[derive(Clone)]
-pub struct Golden {
+pub(crate) struct Golden {
     pub path: &'static str,
     pub record: RunRecord,
     pub digest: String,
@@ -31,7 +31,7 @@ pub struct Golden {
 }
 
 /// Returns the lines of the golden file for the first `seeds` seeds of each scenario.
-pub fn golden_runs(seeds: u64) -> impl Iterator<Item = Golden> {
+pub(crate) fn golden_runs(seeds: u64) -> impl Iterator<Item = Golden> {
     let text = fs::read_to_string(golden_file()).expect("the golden file is committed");
     (0..).zip(gallery()).flat_map(move |(place, item)| {
         let line = |seed| {
@@ -46,18 +46,18 @@ pub fn golden_runs(seeds: u64) -> impl Iterator<Item = Golden> {
 
 impl Golden {
     /// Opens the run at its start.
-    pub fn open(&self) -> Box<dyn Run> {
+    pub(crate) fn open(&self) -> Box<dyn Run> {
         open(&self.record).expect("a gallery scenario opens")
     }
 
     /// Advances a run to its end, and asserts that it has this digest.
-    pub fn check_end(&self, run: &mut dyn Run) {
+    pub(crate) fn check_end(&self, run: &mut dyn Run) {
         run.seek(run.until()).expect("a gallery scenario runs to its end");
         self.check(run);
     }
 
     /// Asserts that a run has this digest.
-    pub fn check(&self, run: &dyn Run) {
+    pub(crate) fn check(&self, run: &dyn Run) {
         assert_eq!(run.digest().to_string(), self.digest, "{} {}", self.path, self.record.scenario.seed);
     }
 }

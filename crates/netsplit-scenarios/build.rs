@@ -12,6 +12,7 @@ use serde_json::Value;
 #[path = "build/course_plan.rs"]
 mod course_plan;
 #[path = "src/lesson/markdown/mod.rs"]
+#[expect(unreachable_pub, reason = "the library exports this module")]
 mod markdown;
 
 struct Item {

@@ -5,20 +5,20 @@ use netsplit_sim::id::NodeId;
 use netsplit_sim::random::{Draw, Purpose, Stream};
 
 /// How every sequence begins.
-pub const FIRST_LINE: &str = "messages A B";
+pub(crate) const FIRST_LINE: &str = "messages A B";
 const DEEPEST: usize = 4;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Dialect {
+pub(crate) enum Dialect {
     Pandoc,
     Myst,
     Mdx,
 }
 
 impl Dialect {
-    pub const ALL: [Self; 3] = [Self::Pandoc, Self::Myst, Self::Mdx];
+    pub(crate) const ALL: [Self; 3] = [Self::Pandoc, Self::Myst, Self::Mdx];
 
-    pub fn ending(self) -> &'static str {
+    pub(crate) fn ending(self) -> &'static str {
         if self == Self::Mdx { "mdx" } else { "md" }
     }
 }
@@ -26,7 +26,7 @@ impl Dialect {
 type Lines = Vec<String>;
 type Block = fn(&mut Generator) -> Lines;
 
-pub fn document(dialect: Dialect, seed: u64) -> String {
+pub(crate) fn document(dialect: Dialect, seed: u64) -> String {
     let draw = Draw::keyed(seed, Stream::Node(NodeId::client(0)), Purpose::Route, 0);
     let mut generator = Generator { dialect, seed, draw, depth: 0, names: 0, footnotes: Vec::new() };
     let mut parts = vec![lines("# Notes"), generator.blocks(), generator.blocks(), generator.blocks()];

@@ -11,7 +11,7 @@ use crate::generator::Dialect;
 
 /// What a parser finds in a document.
 #[derive(Debug, Default, Deserialize)]
-pub struct Parsed {
+pub(crate) struct Parsed {
     /// The text of each code block in the language `netsplit`.
     pub sequences: Vec<String>,
     pub images: usize,
@@ -19,7 +19,7 @@ pub struct Parsed {
     pub ids: Vec<String>,
 }
 
-pub fn parse(dialect: Dialect, folder: &Path, names: &[String]) -> Vec<Parsed> {
+pub(crate) fn parse(dialect: Dialect, folder: &Path, names: &[String]) -> Vec<Parsed> {
     let script = |name: &str| Path::new(env!("CARGO_MANIFEST_DIR")).join("dialects").join(name);
     let variable = |name: &str| env::var_os(name).unwrap_or_else(|| panic!("cargo xtask sets {name}"));
     let by_script =

@@ -7,7 +7,7 @@ use netsplit_scenarios::edit::code;
 use netsplit_scenarios::gallery;
 use netsplit_scenarios::open::{open, open_restyled};
 use netsplit_sim::describe::conventions;
-use netsplit_sim::describe::state_facts::{EntryKind, SideFacts, SideWords};
+use netsplit_sim::describe::state_facts::{EntryKind, SideWords};
 use netsplit_sim::describe::{About, MessageKind, Property, Role, Rule, Tone};
 use netsplit_sim::extension::{Action, FaultRule, Target};
 use netsplit_sim::leader;

@@ -1,6 +1,6 @@
 //! Features of a run that span several crates.
 
-pub mod availability;
+pub(crate) mod availability;
 mod cassandra_clients;
 mod current_presets;
 mod etcd;

@@ -34,7 +34,7 @@ fn answer(lesson: &Lesson, step: usize, done: &[String]) -> RunRecord {
     let mut record = lesson.record(step, None).expect("a step opens");
     if let Some(given) = &record.scenario.extension.sequence {
         let lines = done.join("\n");
-        let text = if sequence::is_sequence(&lines) { lines } else { given.text + lines.as_str() };
+        let text = if sequence::is_sequence(&lines) { lines } else { given.text.clone() + lines.as_str() };
         return sequence::play(&text).expect("it has no mistake").record;
     }
     for word in done {

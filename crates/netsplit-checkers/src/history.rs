@@ -92,8 +92,7 @@ pub struct Operation {
 
 impl Operation {
     /// Whether it is an answered read whose result was not recorded. It fits any state, so it shows nothing.
-    #[doc(hidden)]
-    pub fn is_unchecked_read(&self) -> bool {
+    pub(crate) fn is_unchecked_read(&self) -> bool {
         matches!(self.request, Request::Read | Request::Dequeue)
             && matches!(self.returned, Some((_, Outcome::Ok(None))))
     }

@@ -7,7 +7,6 @@
 
 pub mod causal;
 pub mod convergence;
-#[doc(hidden)]
 pub mod evidence;
 pub mod generated;
 pub mod history;

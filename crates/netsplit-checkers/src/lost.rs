@@ -12,7 +12,7 @@ use std::sync::Arc;
 
 use crate::causal::{Clocks, EventId, Events, answers, happened, left};
 use crate::convergence::Replica;
-use crate::history::{History, Key, Operation, Outcome, Request, Row, Time, Value};
+use crate::history::{History, Key, Operation, Row, Value};
 use crate::session::Sessions;
 use crate::verdict::Order;
 use crate::words::{self, Names};
@@ -64,30 +64,6 @@ impl Finals {
         let keys = history.operations().iter().map(|operation| operation.key);
         let held = |key: Key| replicas.iter().flat_map(move |replica| shown(replica.get(&key)));
         Self(keys.map(|key| (key, held(key).collect())).collect())
-    }
-
-    /// The values read from each key after its last write ended. A key with an unfinished write, or without
-    /// such a read, is not checked.
-    pub fn of_last_reads(history: &History) -> Self {
-        let operations = history.operations();
-        let mut ended = BTreeMap::<Key, Option<Time>>::new();
-        for operation in operations.iter().filter(|operation| left(operation).is_some()) {
-            let end = operation.returned.as_ref().filter(|_| happened(operation)).map(|(at, _)| *at);
-            let last = ended.entry(operation.key).or_insert(Some(Time(0)));
-            *last = last.zip(end).map(|(last, end)| last.max(end));
-        }
-        let mut finals = BTreeMap::<Key, BTreeSet<Value>>::new();
-        for operation in operations {
-            let (Some((_, Outcome::Ok(Some(value)))), Some(Some(ended))) =
-                (&operation.returned, ended.get(&operation.key))
-            else {
-                continue;
-            };
-            if operation.request == Request::Read && operation.called > *ended {
-                finals.entry(operation.key).or_default().extend(shown(Some(value)));
-            }
-        }
-        Self(finals)
     }
 }
 

@@ -59,13 +59,11 @@ pub fn begin_with(
 }
 
 /// One case of [`begin_with`], for a caller that must not link the other checkers.
-#[doc(hidden)]
 pub fn begin_linearizable(model: Model, history: &History, budget: Budget) -> Box<dyn Search> {
     Box::new(linear::Linearizability::new(model, history, budget))
 }
 
 /// Another such case.
-#[doc(hidden)]
 pub fn begin_regular(
     model: Model,
     history: Arc<History>,

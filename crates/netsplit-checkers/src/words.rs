@@ -40,11 +40,6 @@ pub fn verdict(names: &dyn Names, what: Consistency, history: &History, verdict:
     }
 }
 
-/// States that nothing contradicts a claim, with the numbers of answered and unanswered operations.
-pub fn none_so_far(what: Consistency, (answered, open): (usize, usize)) -> String {
-    unviolated(what, answered, 0, open)
-}
-
 fn unviolated(what: Consistency, answered: usize, refused: usize, open: usize) -> String {
     if answered + refused == 0 {
         return told(NOTHING).to_owned();
@@ -61,7 +56,6 @@ fn unviolated(what: Consistency, answered: usize, refused: usize, open: usize) -
 }
 
 /// The number of operations that were refused. A compare-and-set that found another value was answered.
-#[doc(hidden)]
 pub fn refusals(what: Consistency, history: &History) -> usize {
     let lacks = |request: &Request| matches!(what, Consistency::Linearizable(model) | Consistency::Regular(model) | Consistency::Sequential(model) if !model.has(request));
     let failed = history.operations().iter().filter(|it| matches!(it.returned, Some((_, Outcome::Fail))));

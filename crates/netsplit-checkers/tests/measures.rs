@@ -1,10 +1,7 @@
 //! Tests of the measures, on histories small enough to count by hand.
 
 use netsplit_checkers::history::{History, Key, Operation, Outcome, Process, Request, Time, Value};
-use netsplit_checkers::measures::{
-    Answers, Latencies, Nines, Quantile, Share, Side, Span, Stale, Staleness, Stand, Throughput, Timeline,
-    YEAR,
-};
+use netsplit_checkers::measures::{Latencies, Nines, Quantile, Span, Stale, Staleness, YEAR};
 use proptest::prelude::*;
 
 fn operation(process: u32, request: Request, called: u64, returned: Option<(u64, Outcome)>) -> Operation {
@@ -78,60 +75,6 @@ fn a_client_that_gave_up_still_counts_with_its_whole_age() {
     let latencies = Latencies::of(&[gave_up], Time(700));
     assert_eq!(latencies.percentile(Quantile(500_000)).map(|p| p.span), Some(Span(700)));
     assert_eq!(latencies.answered_share(), Some(0.0));
-}
-
-#[test]
-fn throughput_counts_answers_when_they_come_and_waits_for_nobody() {
-    let operations = [write(0, 1, 5, 12), write(1, 2, 18, 19), pending(2, 3, 31)];
-    let throughput = Throughput::of(&operations, Time(40), Span(10));
-    let rates: Vec<_> = throughput.stretches().iter().map(|rate| (rate.called, rate.answered)).collect();
-    assert_eq!(rates, [(1, 0), (1, 2), (0, 0), (1, 0)]);
-}
-
-#[test]
-fn a_file_that_spans_years_does_not_fill_the_memory() {
-    let far = 1 << 60;
-    let throughput = Throughput::of(&[write(0, 1, 0, far)], Time(far), Span(1));
-    assert!(throughput.stretches().len() <= 10_001);
-    let timeline = Timeline::of(&[write(0, 1, far, far)], Time(far), Span(1), &[], Span(1));
-    assert!(timeline.stretches().len() <= 10_001);
-}
-
-#[test]
-fn the_two_sides_of_a_wall_are_counted_apart_while_it_stands() {
-    let sides = [(Process(0), Side(0)), (Process(1), Side(1))].into_iter().collect();
-    let wall = Stand { from: Time(100), to: Some(Time(200)), sides };
-    let operations = [
-        write(0, 1, 50, 60),
-        write(0, 2, 110, 120),
-        write(0, 3, 130, 170), // answered, but after the deadline
-        pending(1, 4, 150),
-        write(2, 5, 150, 155), // on neither side of the partition
-    ];
-    let answers = Answers::of(&operations, Time(300), Span(20), &[wall]);
-    let share = |asked, in_time| Share { asked, in_time, open: 0 };
-    assert_eq!(answers.side(Some(Side(0))), share(2, 1));
-    assert_eq!(answers.side(Some(Side(1))), share(1, 0));
-    assert_eq!(answers.side(None), share(2, 2));
-    assert_eq!(answers.everywhere(), share(5, 3));
-}
-
-#[test]
-fn an_operation_that_may_still_be_answered_in_time_is_neither_answered_nor_lost() {
-    let answers = |by| Answers::of(&[pending(0, 1, 100)], Time(by), Span(50), &[]).everywhere();
-    assert_eq!(answers(150), Share { asked: 0, in_time: 0, open: 1 });
-    assert_eq!(answers(151), Share { asked: 1, in_time: 0, open: 0 });
-}
-
-#[test]
-fn availability_over_time_falls_where_the_answers_stop() {
-    let operations = [write(0, 1, 0, 5), write(0, 2, 10, 15), pending(0, 3, 25)];
-    let timeline = Timeline::of(&operations, Time(90), Span(20), &[], Span(10));
-    let shares: Vec<_> = timeline.stretches().iter().map(Answers::everywhere).collect();
-    assert_eq!(
-        shares.iter().map(|share| (share.asked, share.in_time)).collect::<Vec<_>>(),
-        [(1, 1), (1, 1), (1, 0)]
-    );
 }
 
 #[test]
@@ -264,13 +207,6 @@ proptest! {
         let mut latencies = Latencies::of(left, by);
         latencies.merge(&Latencies::of(right, by));
         prop_assert_eq!(latencies, Latencies::of(&operations, by));
-        let mut throughput = Throughput::of(left, by, Span(7));
-        prop_assert!(throughput.merge(&Throughput::of(right, by, Span(7))));
-        prop_assert_eq!(throughput, Throughput::of(&operations, by, Span(7)));
-        let timeline = |operations: &[Operation]| Timeline::of(operations, by, Span(50), &[], Span(9));
-        let mut sum = timeline(left);
-        prop_assert!(sum.merge(&timeline(right)));
-        prop_assert_eq!(sum, timeline(&operations));
     }
 
     #[test]

@@ -6,7 +6,7 @@ use thiserror::Error;
 
 /// A string that is not a valid time, or exceeds the maximum length of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
-pub enum BadTime {
+pub(crate) enum BadTime {
     /// Not a number with a unit.
     #[error(transparent)]
     NotATime(#[from] NotADuration),

@@ -21,15 +21,20 @@ pub const REPLICAS: u8 = 3;
 /// The state of the first region during both the write and the read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Situation {
+    /// Nothing has failed.
     Healthy,
+    /// One of its servers has crashed.
     ServerDown,
+    /// It cannot reach the other regions.
     RegionCutOff,
 }
 
 /// One column of the table.
 #[derive(Clone, Copy, Debug)]
 pub struct Deployment {
+    /// The number of regions.
     pub regions: usize,
+    /// What has failed.
     pub situation: Situation,
 }
 
@@ -45,11 +50,13 @@ pub struct Behaviour {
 /// What one pair of levels gives.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Cell {
-    /// The regions whose clients can write, and those whose clients can read.
+    /// The regions whose clients can write.
     pub writers: Vec<usize>,
+    /// The regions whose clients can read.
     pub readers: Vec<usize>,
-    /// Whether a read can miss a write from its own region, and whether one from another.
+    /// Whether a read can miss a write from its own region.
     pub is_stale_within: bool,
+    /// Whether a read can miss a write from another region.
     pub is_stale_across: bool,
 }
 
@@ -57,12 +64,15 @@ pub struct Cell {
 #[derive(Debug, Error)]
 pub enum RunError {
     #[error(transparent)]
+    /// Its scenario is invalid.
     Open(#[from] OpenError),
     #[error(transparent)]
+    /// One of its faults or requests was refused.
     Intervention(#[from] BadIntervention),
 }
 
 impl Behaviour {
+    /// The result for this pair of levels.
     pub fn cell(&self, write: Level, read: Level) -> Cell {
         let served =
             |all: &BTreeSet<LevelAt>, level| all.iter().filter(|at| at.0 == level).map(|at| at.1).collect();

@@ -7,7 +7,6 @@
 //! | a histogram of durations | [`tally`] |
 //! | how soon a read sees a write | [`pbs`] |
 //! | how many versions behind a read may be | [`k_staleness`] |
-//! | how often a majority is up | [`renewals`] |
 //! | what each pair of consistency levels gives, predicted and observed | `levels` |
 //! | queues, predicted and measured | [`queueing`] |
 //! | runs at some points with some seeds, measured and aggregated | `batch` |
@@ -37,25 +36,18 @@
 //! ```
 #![warn(missing_docs)]
 
-#[doc(hidden)]
 pub mod batch;
 pub mod curve;
 pub mod find;
 pub mod grade;
 pub mod k_staleness;
-#[doc(hidden)]
 pub mod levels;
-#[doc(hidden)]
 pub mod markdown;
 mod normal;
 pub mod pbs;
 pub mod queueing;
-pub mod renewals;
-#[doc(hidden)]
 pub mod review;
-#[doc(hidden)]
 pub mod sites;
-#[doc(hidden)]
 pub mod study;
 pub mod sweep;
 pub mod tally;

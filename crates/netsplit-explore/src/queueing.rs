@@ -24,7 +24,6 @@ pub struct Queue {
 
 /// Waiting statistics. Times are multiples of the mean service time.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Waits {
     /// The share of requests that find every worker busy.
     pub delayed: f64,

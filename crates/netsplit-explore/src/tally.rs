@@ -66,7 +66,7 @@ impl Tally {
     }
 
     /// Fraction of durations up to `bound`.
-    pub fn share_at_most(&self, bound: SimDuration) -> f64 {
+    pub(crate) fn share_at_most(&self, bound: SimDuration) -> f64 {
         self.at_most(bound) / self.total.max(1) as f64
     }
 

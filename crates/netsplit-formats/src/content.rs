@@ -22,7 +22,6 @@ const OTHER_DIAGRAMS: [&str; 8] = [
 
 /// The format of an input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Content {
     /// Empty or only whitespace.
     Nothing,

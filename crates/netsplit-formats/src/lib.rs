@@ -45,7 +45,6 @@ pub mod jepsen;
 pub mod mermaid;
 mod plainly;
 pub mod porcupine;
-#[doc(hidden)]
 pub mod service_map;
 pub mod shiviz;
 pub mod trace;

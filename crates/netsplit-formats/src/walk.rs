@@ -56,7 +56,7 @@ impl Walk {
     }
 
     /// Looks up a sent message. It is retained until [`forget`](Self::forget) is called.
-    pub fn posted(&self, id: MessageId) -> Option<&Posted> {
+    pub(crate) fn posted(&self, id: MessageId) -> Option<&Posted> {
         self.posted.get(&id)
     }
 

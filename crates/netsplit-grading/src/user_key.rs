@@ -9,7 +9,6 @@ const DIGITS_OF_A_NUMBER: usize = 4;
 
 /// What the students of a class are known by.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum UserKey {
     /// An email address.
     Mail,

@@ -171,7 +171,7 @@ impl Kind {
     }
 
     /// The settings of a call from a part of this kind, besides `to`.
-    pub const fn call_settings(self) -> &'static [&'static str] {
+    pub(crate) const fn call_settings(self) -> &'static [&'static str] {
         const ROUTING: &[&str] = &[
             "share",
             "on",

@@ -14,7 +14,6 @@
 //! | edits, and the settings of well-known libraries | `edit.rs`, `presets.rs` |
 //! | labels of settings, forms and the JSON Schema | `settings.rs` |
 //! | to and from Mermaid flowcharts | `mermaid/` |
-#![doc(hidden)]
 #![warn(missing_docs)]
 
 mod attempts;

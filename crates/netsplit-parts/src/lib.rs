@@ -4,7 +4,6 @@
 //! reachable only through that table into separate files. Its split points are `async`; the table lets
 //! synchronous code call across one once the part is loaded. Without the feature, as in tests and on the
 //! command line, every part is always available.
-#![doc(hidden)]
 
 use std::fmt;
 use std::pin::Pin;

@@ -29,6 +29,5 @@ pub mod quorum_replication;
 pub mod raft;
 pub mod register;
 pub mod script;
-#[doc(hidden)]
 pub mod services;
 pub mod version_vector;

@@ -94,7 +94,7 @@ impl VersionVector {
     }
 
     /// Whether this vector covers every event that the other has seen.
-    pub fn dominates(&self, other: &Self) -> bool {
+    pub(crate) fn dominates(&self, other: &Self) -> bool {
         other.entries().iter().all(|dot| self.covers(*dot))
     }
 

@@ -5,7 +5,7 @@ use std::fs;
 const PLAN: &str = "../../courses/plan.md";
 
 /// The code of the table.
-pub fn table() -> String {
+pub(crate) fn table() -> String {
     println!("cargo:rerun-if-changed={PLAN}");
     println!("cargo:rerun-if-changed=build/course_plan.rs");
     let text = read();
@@ -20,7 +20,7 @@ pub fn table() -> String {
 }
 
 /// The names of the plan's lessons, in order.
-pub fn lessons() -> Vec<String> {
+pub(crate) fn lessons() -> Vec<String> {
     let text = read();
     let lists = text.lines().filter_map(|line| line.trim().strip_prefix("- Lessons:"));
     lists.flat_map(between_backticks).map(str::to_owned).collect()

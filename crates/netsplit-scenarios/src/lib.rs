@@ -55,14 +55,10 @@ pub mod lesson;
 pub mod link;
 pub mod measure;
 pub mod open;
-#[doc(hidden)]
 pub mod pausing;
 pub mod registry;
-#[doc(hidden)]
 pub mod sequence;
-#[doc(hidden)]
 pub mod stepping;
-#[doc(hidden)]
 pub mod warnings;
 
 // `tests/outsider.rs`, the manual's example of a protocol, imports these two from here.

@@ -21,11 +21,9 @@ enum Text {
 }
 
 /// The source code of the classics that a release of the page loads on demand.
-#[doc(hidden)]
 pub static LAZY: LazyPart<&[&str]> = lazy!(classics in classics: &'static [&'static str] = LAZY_TEXTS);
 
 /// The source code of superseded revisions, which only lessons and old links need.
-#[doc(hidden)]
 pub static EARLIER: LazyPart<&[&str]> = lazy!(earlier in earlier: &'static [&'static str] = EARLIER_TEXTS);
 
 fn find(called: &str) -> Option<Text> {
@@ -34,7 +32,6 @@ fn find(called: &str) -> Option<Text> {
 }
 
 /// The part with the source code of this classic, unless it loads with the interpreter.
-#[doc(hidden)]
 pub fn part_of(called: &str) -> Option<&'static dyn AnyPart> {
     match find(called)? {
         Text::Eager(_) => None,

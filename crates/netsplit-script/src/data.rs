@@ -60,7 +60,7 @@ impl Data {
     }
 
     /// Unwraps the Rhai value, to pass it to a script.
-    pub fn into_value(self) -> Dynamic {
+    pub(crate) fn into_value(self) -> Dynamic {
         Rc::unwrap_or_clone(self.0)
     }
 

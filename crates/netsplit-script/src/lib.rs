@@ -56,17 +56,14 @@ mod meter;
 pub mod mistake;
 pub mod names;
 mod node_list;
-#[doc(hidden)]
 pub mod own_lines;
 pub mod property;
 mod reads;
 pub mod script;
-#[doc(hidden)]
 pub mod show;
 mod syntax;
 pub mod text;
 pub mod turn;
-#[doc(hidden)]
 pub mod work;
 mod working_copy;
 

@@ -19,7 +19,6 @@ pub fn run_by(what: impl FnOnce()) -> BTreeSet<usize> {
 }
 
 /// Does the work, and adds the lines that the handlers of any server execute meanwhile.
-#[doc(hidden)]
 pub fn trace<T>(lines: &mut BTreeSet<usize>, work: impl FnOnce() -> T) -> T {
     NOTED.set(Some(std::mem::take(lines)));
     let result = work();

@@ -67,7 +67,6 @@ impl Property {
 
 /// What properties can see after one event. It only refers to the data, since most events need little of it.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Scene {
     /// The state of each server; `None` while it is down.
     pub states: Vec<Option<Rc<Data>>>,
@@ -98,7 +97,6 @@ impl Scene {
 
 /// The result of evaluating a property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Finding {
     /// The property has its expected value.
     Holds,

@@ -208,13 +208,11 @@ impl Script {
     }
 
     /// What the script asks the stage to show.
-    #[doc(hidden)]
     pub fn show(&self) -> Option<&Show> {
         self.show.as_ref()
     }
 
     /// The items of a list that the script defines as a constant. Any other value is a single item.
-    #[doc(hidden)]
     pub fn constant(&self, name: &str) -> Option<Vec<String>> {
         let value = self.running.borrow().constants.get(name)?.clone();
         let items = value.as_array_ref().map(|items| items.iter().map(ToString::to_string).collect());
@@ -222,31 +220,26 @@ impl Script {
     }
 
     /// The lines of the statements in each function that handlers can reach.
-    #[doc(hidden)]
     pub fn statements(&self) -> BTreeMap<String, BTreeSet<usize>> {
         self.calls.lines_from(|name| name.starts_with("on_") || name == "start" || name == FIRST_BOOT)
     }
 
     /// If the checks of an exercise set a deadline for `finally_` properties: its earliest start, and its length.
-    #[doc(hidden)]
     pub fn deadline(&self) -> Option<(SimTime, SimDuration)> {
         self.contract.deadline
     }
 
     /// Whether a handler or a property reads `now`.
-    #[doc(hidden)]
     pub fn reads_clock(&self) -> bool {
         self.usage.uses("now")
     }
 
     /// Whether random draws affect nothing but the durations of timers.
-    #[doc(hidden)]
     pub fn draws_only_durations(&self) -> bool {
         crate::draws::are_only_durations(&self.ast)
     }
 
     /// Runs a handler whose first draws have these values. Also returns the span and the value of each of its draws.
-    #[doc(hidden)]
     pub fn with_draws<T>(&self, given: Vec<u64>, handler: impl FnOnce() -> T) -> (T, Vec<(u64, u64)>) {
         self.running.borrow_mut().choices = Some(Choices { given, made: Vec::new() });
         let result = handler();

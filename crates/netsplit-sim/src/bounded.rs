@@ -113,7 +113,7 @@ where
 }
 
 /// Reads an integer from `-MOST` to `MOST`, or null.
-pub fn signed_or_null<'de, const MOST: i64, D>(from: D) -> Result<Option<i64>, D::Error>
+pub(crate) fn signed_or_null<'de, const MOST: i64, D>(from: D) -> Result<Option<i64>, D::Error>
 where
     D: Deserializer<'de>,
 {
@@ -180,7 +180,6 @@ impl Visitor<'_> for Nanoseconds {
 }
 
 /// Reads a time from `-MOST` to `MOST`, either in nanoseconds or as a string such as `-1.5s`.
-#[doc(hidden)]
 pub fn signed_nanoseconds<'de, const MOST: i64, D>(from: D) -> Result<i64, D::Error>
 where
     D: Deserializer<'de>,

@@ -43,7 +43,7 @@ impl Clock {
     }
 
     /// The virtual time that passes while this clock advances by `local`.
-    pub fn true_duration(&self, local: SimDuration) -> SimDuration {
+    pub(crate) fn true_duration(&self, local: SimDuration) -> SimDuration {
         if self.drift_ppm == 0 {
             return local;
         }
@@ -52,7 +52,7 @@ impl Clock {
     }
 
     /// How far this clock advances during `elapsed` virtual time.
-    pub fn local_duration(&self, elapsed: SimDuration) -> SimDuration {
+    pub(crate) fn local_duration(&self, elapsed: SimDuration) -> SimDuration {
         let nanos = u128::from(elapsed.0) * (1_000_000 + self.drift_ppm) as u128 / 1_000_000;
         SimDuration(u64::try_from(nanos).unwrap_or(u64::MAX))
     }
@@ -64,7 +64,7 @@ impl Clock {
     }
 
     /// Sets how fast the clock runs from now on, within ±[`MAX_DRIFT_PPM`].
-    pub fn set_drift(&mut self, now: SimTime, drift_ppm: i32) {
+    pub(crate) fn set_drift(&mut self, now: SimTime, drift_ppm: i32) {
         self.rebase(now);
         self.drift_ppm = drift_ppm.clamp(-MAX_DRIFT_PPM, MAX_DRIFT_PPM);
     }

@@ -120,10 +120,8 @@ fn overrides(later: &LinkChange, earlier: &LinkChange) -> bool {
         && (later.bandwidth.is_some() || earlier.bandwidth.is_none())
 }
 
-#[doc(hidden)]
 impl Intervention {
     /// Whether it begins or ends a fault, unlike a request, an order or a condition.
-    #[doc(hidden)]
     pub fn is_fault(&self) -> bool {
         !matches!(self, Self::Request { .. } | Self::Order(..) | Self::Set(_))
     }

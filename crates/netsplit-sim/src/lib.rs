@@ -29,7 +29,6 @@
 #[allow(unused_extern_crates)]
 extern crate self as netsplit_sim;
 
-#[doc(hidden)]
 pub mod availability;
 pub mod bounded;
 pub mod clock;
@@ -40,7 +39,6 @@ pub mod encode;
 pub mod event;
 pub mod execution;
 pub mod extension;
-#[doc(hidden)]
 pub mod fault;
 pub mod footprint;
 pub mod history;
@@ -48,13 +46,11 @@ pub mod id;
 pub mod intervention;
 pub mod journey;
 pub mod latency;
-#[doc(hidden)]
 pub mod leader;
 pub mod limits;
 pub mod load;
 pub mod network;
 pub mod note;
-#[doc(hidden)]
 pub mod order;
 pub mod property;
 pub mod protocol;
@@ -64,7 +60,6 @@ pub mod run;
 pub mod setup;
 pub mod telemetry;
 pub mod time;
-#[doc(hidden)]
 pub mod transitions;
 pub mod workload;
 pub mod world;

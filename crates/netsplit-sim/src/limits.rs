@@ -47,5 +47,4 @@ pub const LOGGED_REQUESTS: u32 = 250_000;
 /// Maximum number of times that all fault rules together strike in a run.
 pub const STRIKES: usize = 2_000;
 /// Maximum estimated memory for the unfinished work of a service map. Keyframes hold copies of it.
-#[doc(hidden)]
 pub const HELD_BYTES: usize = 200 << 20;

@@ -6,7 +6,6 @@ use crate::time::{SimDuration, SimTime};
 
 /// The load of one server.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Load {
     /// The number of workers.
     pub workers: u32,
@@ -43,7 +42,6 @@ const SHORTEST_PERIOD: SimDuration = SimDuration::from_millis(25);
 
 impl Load {
     /// The load of a server whose protocol has workers of its own, as one period.
-    #[doc(hidden)]
     pub fn of_usage(usage: &Usage) -> Option<Self> {
         // A period of a million nanoseconds is busy for as many of them as the utilisation has parts.
         let (period, busy) = (SimDuration::from_millis(1), SimDuration(usage.utilization_ppm?.into()));

@@ -89,7 +89,7 @@ pub enum LinkGroup {
 
 impl LinkChange {
     /// Whether the change restores the links' original behaviour.
-    pub fn restores(&self) -> bool {
+    pub(crate) fn restores(&self) -> bool {
         self.delay.is_none() && self.loss_ppm.is_none() && self.bandwidth.is_none()
     }
 

@@ -12,7 +12,6 @@ use crate::world::World;
 
 /// How far a property that is not violated has been checked.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum CheckStatus {
     /// Something has happened that could have violated it.
     Checked,
@@ -35,7 +34,6 @@ pub trait Properties<P: Protocol>: Clone + Footprint + 'static {
     /// Checks the world after all participants have booted, before the first event.
     fn at_start(&mut self, _world: &World<P>, _found: &mut Vec<Violation>) {}
     /// Checks what the handlers of a step have noted. It is called before [`after_step`](Self::after_step).
-    #[doc(hidden)]
     fn on_notes(&mut self, _world: &World<P>, _notes: &[Note], _found: &mut Vec<Violation>) {}
     /// Checks the world after a step that ran at `touched` (`None` if it involved no single participant).
     fn after_step(&mut self, world: &World<P>, touched: Option<NodeId>, found: &mut Vec<Violation>);
@@ -44,12 +42,10 @@ pub trait Properties<P: Protocol>: Clone + Footprint + 'static {
         CheckStatus::Checked
     }
     /// What it has recorded for a plot, up to the time `now`. Only an observer outlives the crash of a server.
-    #[doc(hidden)]
     fn plot(&self, _now: SimTime) -> Plot {
         Plot::default()
     }
     /// What a sequence can ask of a script. Only the observer has the memory of its properties.
-    #[doc(hidden)]
     fn script<'a>(&'a self, _world: &'a World<P>) -> Option<Box<dyn ScriptState + 'a>> {
         None
     }

@@ -62,17 +62,14 @@ pub trait Server<P: Protocol>: Clone + Encode + Footprint + 'static {
     fn on_order(&mut self, _order: OrderName, _ctx: &mut ServerContext<'_, P>) {}
     /// How suitable this server is to carry out an order about `subject`. The running server with the highest
     /// rank gets it; if none has a rank, the server that the order names does.
-    #[doc(hidden)]
     fn rank_for(&self, _subject: NodeId, _order: OrderName, _disk: &P::Disk) -> Option<u64> {
         None
     }
     /// Handles an order about the server `subject`, which may be down.
-    #[doc(hidden)]
     fn on_order_about(&mut self, _subject: NodeId, order: OrderName, ctx: &mut ServerContext<'_, P>) {
         self.on_order(order, ctx);
     }
     /// A quick estimate of the memory for its unfinished work. It must be the same on every platform.
-    #[doc(hidden)]
     fn held_bytes(&self, _disk: &P::Disk) -> usize {
         0
     }
@@ -95,7 +92,6 @@ pub trait Client<P: Protocol>: Clone + Encode + Footprint + 'static {
     /// [`complete`](crate::context::Context::complete).
     fn on_request(&mut self, operation: Operation, via: Option<NodeId>, ctx: &mut ClientContext<'_, P>);
     /// The same, with the operation's route if the system has routes.
-    #[doc(hidden)]
     fn on_routed_request(
         &mut self,
         operation: Operation,

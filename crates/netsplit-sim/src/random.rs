@@ -122,7 +122,6 @@ impl Draw {
     }
 
     /// A position, chosen in proportion to these weights; `None` if all are zero.
-    #[doc(hidden)]
     pub fn weighted(&mut self, weights: impl Iterator<Item = u64> + Clone) -> Option<usize> {
         let (point, mut sum) = (self.below(weights.clone().sum::<u64>().max(1)), 0);
         weights.into_iter().position(|weight| {

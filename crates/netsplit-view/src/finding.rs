@@ -4,7 +4,6 @@ use netsplit_sim::history::Moment;
 
 /// One statement about a run.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Finding {
     /// Its subject, for programs: `election-safety`, `linearizable`, `unavailable`.
     pub name: &'static str,
@@ -24,7 +23,6 @@ pub struct Finding {
 
 /// Whether a finding is good or bad, worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Status {
     /// It is violated, or clients are not served.
     Failed,

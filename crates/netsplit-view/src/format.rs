@@ -121,7 +121,6 @@ pub fn counts(rows: &[OpRow]) -> bool {
 }
 
 /// Whether sentences about these operations show values as letters. They do only if every value has one.
-#[doc(hidden)]
 pub fn uses_letters(rows: &[OpRow]) -> bool {
     !counts(rows) && have_letters(rows.iter().flat_map(|row| [row.operation.value, row.operation.expected]))
 }
@@ -156,7 +155,6 @@ pub fn answered(asked: &Operation, outcome: Outcome, counts: bool) -> String {
 }
 
 /// The value that an operation has returned, if any.
-#[doc(hidden)]
 pub fn returned(asked: &Operation, outcome: Outcome, counts: bool) -> Option<String> {
     match outcome {
         Outcome::Ok(value) if asked.function == Function::Read => {
@@ -198,7 +196,6 @@ pub fn capital(text: &str) -> String {
 }
 
 /// `33.3/s`. Decimals that would only flicker during a ramp are left out.
-#[doc(hidden)]
 pub fn rate_text(per_second: f64) -> String {
     let scale = if per_second < 1.0 { 1_000.0 } else { 10.0 };
     let number = if per_second >= 100.0 {

@@ -31,7 +31,6 @@
 
 pub mod causality;
 pub mod drawing;
-#[doc(hidden)]
 pub mod explanation;
 mod finding;
 pub mod format;
@@ -40,7 +39,6 @@ pub mod history;
 pub mod metrics;
 pub mod panels;
 pub mod picture;
-#[doc(hidden)]
 pub mod sequence;
 pub mod spacetime;
 pub mod stage;
@@ -48,5 +46,4 @@ pub mod summary;
 pub mod svg;
 pub mod text;
 pub mod timeline;
-#[doc(hidden)]
 pub mod tokens;

@@ -6,12 +6,12 @@ use serde_json::{Value, json};
 
 use crate::harness::{Page, tell};
 
-pub const SIZES: [(u32, u32); 3] = [(1366, 650), (1024, 768), (390, 664)];
+pub(crate) const SIZES: [(u32, u32); 3] = [(1366, 650), (1024, 768), (390, 664)];
 /// A moment with an active wall, two leaders, and messages in flight.
 const MOMENT: &str = "#scenario=raft/minority-leader@1&step=300";
 
 /// The sizes at which a theme is looked at. A theme changes only colours, so the two share the sizes between them.
-pub fn sizes(theme: &str) -> impl Iterator<Item = (u32, u32)> {
+pub(crate) fn sizes(theme: &str) -> impl Iterator<Item = (u32, u32)> {
     let [wide, medium, narrow] = SIZES;
     let all = netsplit_seeds::combinations([wide, narrow, medium], &["light", "dark"]);
     all.into_iter().filter_map(move |(size, its_theme)| (its_theme == theme).then_some(size))
@@ -66,7 +66,7 @@ async fn look_at(page: &Page, theme: &str) {
 }
 
 /// Reports which of the stage, the play button and the timeline are not visible, and whether the page scrolls.
-pub async fn out_of_sight(page: &Page) -> Vec<String> {
+pub(crate) async fn out_of_sight(page: &Page) -> Vec<String> {
     let found = page
         .script(
             "const wanted = {
@@ -89,7 +89,7 @@ pub async fn out_of_sight(page: &Page) -> Vec<String> {
 }
 
 /// Returns the violations that axe-core finds.
-pub async fn violations(page: &Page) -> Vec<String> {
+pub(crate) async fn violations(page: &Page) -> Vec<String> {
     axe(page, "{}").await
 }
 
@@ -99,12 +99,12 @@ const END_FADES: &str = "document.getAnimations()
     .forEach((transition) => transition.finish());";
 
 /// Returns the violations in three themes. They differ only in colour, so the full rule set runs only on the first.
-pub async fn violations_in_any_theme(page: &Page) -> Vec<String> {
+pub(crate) async fn violations_in_any_theme(page: &Page) -> Vec<String> {
     violations_in_themes(page, &["dark", "contrast"]).await
 }
 
 /// The same for the light theme and these others.
-pub async fn violations_in_themes(page: &Page, others: &[&str]) -> Vec<String> {
+pub(crate) async fn violations_in_themes(page: &Page, others: &[&str]) -> Vec<String> {
     const CONTRAST: &str = "{ runOnly: ['color-contrast'] }";
     let mut found = Vec::new();
     for (theme, options) in [("light", "{}")].into_iter().chain(others.iter().map(|theme| (*theme, CONTRAST)))

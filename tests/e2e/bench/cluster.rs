@@ -9,7 +9,7 @@ use crate::harness::link;
 const UNTIL: u64 = 7_200_000_000_000;
 
 /// Five servers, and two clients that send occasional requests.
-pub fn five() -> String {
+pub(super) fn five() -> String {
     let client = json!({ "workload": { "closed": {
         "start": 500_000_000, "think": { "constant": 200_000_000 }, "keys": 3, "reads": 300_000, "count": 1_000_000,
     } } });
@@ -17,17 +17,17 @@ pub fn five() -> String {
 }
 
 /// Five servers without clients.
-pub fn idle() -> String {
+pub(super) fn idle() -> String {
     opened(&json!({ "nodes": 5, "clients": [] }), 2)
 }
 
 /// Fifty servers.
-pub fn fifty() -> String {
+pub(super) fn fifty() -> String {
     opened(&json!({ "nodes": 50 }), 2)
 }
 
 /// Fifty servers whose messages take a second, so that two thousand are in flight once there is a leader.
-pub fn crowded() -> String {
+pub(super) fn crowded() -> String {
     opened(
         &json!({
             "nodes": 50,

@@ -30,7 +30,7 @@ const FONTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/e2e/harness/fonts.conf
 
 /// The browsers that end-to-end tests run in.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Browser {
+pub(super) enum Browser {
     /// Uses the driver in `CHROMEDRIVER`. Most tests need features that only Chromium offers.
     Chromium,
     /// Uses the driver in `GECKODRIVER`.
@@ -41,7 +41,7 @@ pub enum Browser {
 
 impl Browser {
     /// Returns the browser whose driver is set in the environment, as wasm-bindgen's test runner does.
-    pub fn chosen() -> Self {
+    pub(super) fn chosen() -> Self {
         let is_set = |browser: &Self| env::var_os(browser.driver()).is_some();
         [Self::WebKit, Self::Firefox].into_iter().find(is_set).unwrap_or(Self::Chromium)
     }
@@ -56,14 +56,14 @@ impl Browser {
 }
 
 /// A running browser with its own profile and driver.
-pub struct Session {
+pub(super) struct Session {
     client: Client,
     _driver: Driver,
 }
 
 impl Session {
     /// Starts a browser with these preferences.
-    pub async fn start(preferences: Value) -> Self {
+    pub(super) async fn start(preferences: Value) -> Self {
         // A client talks to its driver in a task, which must outlive the runtime of the test that starts it.
         static RUNTIME: LazyLock<Handle> = LazyLock::new(|| {
             let runtime = Builder::new_current_thread().enable_all().build().expect("a runtime starts");
@@ -81,12 +81,12 @@ impl Session {
     }
 
     /// The WebDriver client that controls the browser.
-    pub fn client(&self) -> &Client {
+    pub(super) fn client(&self) -> &Client {
         &self.client
     }
 
     /// Closes the browser.
-    pub async fn close(self) {
+    pub(super) async fn close(self) {
         // A hung browser exits with its driver.
         let _closed = self.client.close().await;
     }
@@ -286,7 +286,7 @@ impl WebDriverCompatibleCommand for Extra {
 
 /// Returns the console errors since the last call, including content security policy violations. Only Chromium
 /// reports them to its driver.
-pub async fn console_errors(client: &Client) -> Vec<String> {
+pub(super) async fn console_errors(client: &Client) -> Vec<String> {
     if Browser::chosen() != Browser::Chromium {
         return Vec::new();
     }
@@ -306,7 +306,7 @@ pub async fn console_errors(client: &Client) -> Vec<String> {
 }
 
 /// Sends a command of the Chrome DevTools protocol.
-pub async fn dev_tools(client: &Client, command: &'static str, given: Value) -> Value {
+pub(super) async fn dev_tools(client: &Client, command: &'static str, given: Value) -> Value {
     let sent = client.issue_cmd(Extra::DevTools { command, given }).await;
     sent.unwrap_or_else(|error| panic!("{command}: {error}"))
 }

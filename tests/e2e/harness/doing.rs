@@ -8,25 +8,25 @@ use super::page::Page;
 
 impl Page {
     /// Clicks the play button.
-    pub async fn play(&self) {
+    pub(crate) async fn play(&self) {
         self.click("button(/^Play$/)").await;
         self.until("the run plays", "isPlaying()").await;
     }
 
     /// Clicks the pause button.
-    pub async fn pause(&self) {
+    pub(crate) async fn pause(&self) {
         self.click("button(/^Pause$/)").await;
         self.until("the run rests", "!isPlaying()").await;
     }
 
     /// Chooses an item of the header's menu.
-    pub async fn choose_in_menu(&self, pattern: &str) {
+    pub(crate) async fn choose_in_menu(&self, pattern: &str) {
         self.click("document.querySelector('.bar-menu > button')").await;
         self.click(&format!("named('.bar-menu .popover button', {pattern})")).await;
     }
 
     /// Shows a panel by its tab.
-    pub async fn open_panel(&self, name: &str) {
+    pub(crate) async fn open_panel(&self, name: &str) {
         let tab = format!("document.getElementById('tab-{name}')");
         self.until("the tabs or the tray are there", "document.querySelector('.tab, .tray')").await;
         if self.look(&format!("!{tab} && Boolean(document.querySelector('.tray'))")).await == true {
@@ -43,13 +43,13 @@ impl Page {
     }
 
     /// Opens *Settings ▸ Regions & load*.
-    pub async fn open_regions_and_load(&self) {
+    pub(crate) async fn open_regions_and_load(&self) {
         self.click("document.querySelector('#tab-settings')").await;
         self.click("button(/^Regions & load$/)").await;
     }
 
     /// Grants the test permission to read the clipboard, for which a browser would prompt its user.
-    pub async fn allow_the_clipboard(&self) {
+    pub(crate) async fn allow_the_clipboard(&self) {
         if Browser::chosen() != Browser::Chromium {
             return;
         }
@@ -58,7 +58,7 @@ impl Page {
     }
 
     /// The link that the share dialog copies.
-    pub async fn copy_link(&self) -> String {
+    pub(crate) async fn copy_link(&self) -> String {
         self.allow_the_clipboard().await;
         self.click("button(/^Share$/)").await;
         let shown = self.until("the dialog shows a link", "field(/^Link to this run$/)?.value").await;
@@ -85,14 +85,14 @@ impl Page {
     }
 
     /// Waits until the live region announces a matching message.
-    pub async fn until_it_is_told(&self, pattern: &str) {
+    pub(crate) async fn until_it_is_told(&self, pattern: &str) {
         let regions = "all('[role=status], [role=alert]')";
         let expression = format!("{regions}.some((region) => {pattern}.test(tidy(region.textContent)))");
         self.until(&format!("the live region tells {pattern}"), &expression).await;
     }
 
     /// Removes the first wall by dragging it off the stage.
-    pub async fn drag_wall_away(&self) {
+    pub(crate) async fn drag_wall_away(&self) {
         let wall = self.spot("grip('wall:1')").await;
         self.drag(wall, Spot { x: wall.x, y: 4.0 }).await;
         self.let_go().await;
@@ -100,14 +100,14 @@ impl Page {
     }
 
     /// Crashes a server through its menu.
-    pub async fn crash_by_menu(&self, id: &str) {
+    pub(crate) async fn crash_by_menu(&self, id: &str) {
         self.click(&format!("grip('node:{id}')")).await;
         self.click("button(/^Crash$/)").await;
         self.until(&format!("{id} is down"), &format!("/crashed/.test(nameOf(grip('node:{id}')))")).await;
     }
 
     /// Sends a write from a client to a server, through the client's menu.
-    pub async fn write_by_client_menu(&self, client: &str, server: &str) {
+    pub(crate) async fn write_by_client_menu(&self, client: &str, server: &str) {
         self.click(&format!("grip('node:{client}')")).await;
         self.click("button(/^Send a request/)").await;
         self.choose("send to", server).await;
@@ -115,7 +115,7 @@ impl Page {
     }
 
     /// Sends a write from a client to a server, through the server's menu.
-    pub async fn write_by_node_menu(&self, client: &str, server: &str) {
+    pub(crate) async fn write_by_node_menu(&self, client: &str, server: &str) {
         self.click(&format!("grip('node:{server}')")).await;
         self.click("button(/^Send a client operation/)").await;
         self.choose("client", client).await;

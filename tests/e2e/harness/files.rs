@@ -5,14 +5,14 @@ use serde_json::json;
 use super::Page;
 
 /// A file that the page saved.
-pub struct Saved {
+pub(crate) struct Saved {
     pub name: String,
     pub kind: String,
     pub text: String,
 }
 
 /// Intercepts all later downloads and records them instead.
-pub async fn record_saves(page: &Page) {
+pub(crate) async fn record_saves(page: &Page) {
     page.alter(
         "window.saved = [];
          if (!window.kept) {
@@ -26,7 +26,7 @@ pub async fn record_saves(page: &Page) {
 }
 
 /// Clicks a button, and returns the file that it saves.
-pub async fn saved_by(page: &Page, button: &str) -> Saved {
+pub(crate) async fn saved_by(page: &Page, button: &str) -> Saved {
     record_saves(page).await;
     page.click(button).await;
     page.until("something is saved", "saved.length").await;
@@ -41,7 +41,7 @@ pub async fn saved_by(page: &Page, button: &str) -> Saved {
 }
 
 /// Sends an event of a drag with these names and texts.
-pub async fn drag_files(page: &Page, event: &str, files: &[(&str, &str)]) {
+pub(crate) async fn drag_files(page: &Page, event: &str, files: &[(&str, &str)]) {
     page.script(&format!(
         "const data = new DataTransfer();
          for (const [name, text] of {files}) data.items.add(new File([text], name));

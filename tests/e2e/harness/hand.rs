@@ -12,7 +12,7 @@ use super::page::Page;
 
 /// A pixel of the page.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Spot {
+pub(crate) struct Spot {
     /// Distance from the left edge.
     pub x: f64,
     /// Distance from the top edge.
@@ -21,12 +21,12 @@ pub struct Spot {
 
 impl Spot {
     /// Interpolates between this spot (0) and another (1).
-    pub fn towards(self, to: Self, part: f64) -> Self {
+    pub(crate) fn towards(self, to: Self, part: f64) -> Self {
         Self { x: self.x + (to.x - self.x) * part, y: self.y + (to.y - self.y) * part }
     }
 
     /// Parses a spot returned by a script.
-    pub fn of(value: &Value) -> Self {
+    pub(crate) fn of(value: &Value) -> Self {
         let read = |name: &str| value[name].as_f64().expect("a spot has coordinates");
         Self { x: read("x"), y: read("y") }
     }
@@ -37,35 +37,35 @@ const DRAG_STEPS: u32 = 12;
 
 impl Page {
     /// Returns a spot at which the pointer would hit an element, once the element has stopped moving.
-    pub async fn spot(&self, element: &str) -> Spot {
+    pub(crate) async fn spot(&self, element: &str) -> Spot {
         Spot::of(&self.at_rest(&format!("spot({element})")).await)
     }
 
     /// Clicks the element found by a `look.js` expression.
-    pub async fn click(&self, element: &str) {
+    pub(crate) async fn click(&self, element: &str) {
         let spot = self.spot(element).await;
         self.click_at(spot).await;
     }
 
     /// Clicks a spot.
-    pub async fn click_at(&self, spot: Spot) {
+    pub(crate) async fn click_at(&self, spot: Spot) {
         self.point([self.move_to(spot), press(), release()]).await;
     }
 
     /// Presses at the first spot and moves to the second; the button stays down.
-    pub async fn drag(&self, from: Spot, to: Spot) {
+    pub(crate) async fn drag(&self, from: Spot, to: Spot) {
         let on_the_way = (1..=DRAG_STEPS)
             .map(|step| self.move_to(from.towards(to, f64::from(step) / f64::from(DRAG_STEPS))));
         self.point([self.move_to(from), press()].into_iter().chain(on_the_way)).await;
     }
 
     /// Continues a drag while the button is down.
-    pub async fn drag_on(&self, to: Spot) {
+    pub(crate) async fn drag_on(&self, to: Spot) {
         self.point([self.move_to(to)]).await;
     }
 
     /// Releases the button.
-    pub async fn let_go(&self) {
+    pub(crate) async fn let_go(&self) {
         self.point([release()]).await;
     }
 
@@ -82,20 +82,20 @@ impl Page {
 
     /// Presses keys in sequence. Each is a character or a key name, preceded by its modifiers: `"Alt+k"`,
     /// `"Enter"`, `"."`.
-    pub async fn keys(&self, keys: &[&str]) {
+    pub(crate) async fn keys(&self, keys: &[&str]) {
         let pressed = keys.iter().flat_map(|chord| strokes(chord));
         let sequence = pressed.fold(KeyActions::new("keys".to_owned()), KeyActions::then);
         self.client().perform_actions(sequence).await.expect("keys can be pressed");
     }
 
     /// Types a string.
-    pub async fn type_text(&self, text: &str) {
+    pub(crate) async fn type_text(&self, text: &str) {
         let letters: Vec<String> = text.chars().map(String::from).collect();
         self.keys(&letters.iter().map(String::as_str).collect::<Vec<_>>()).await;
     }
 
     /// Presses Tab until the focus is on an element.
-    pub async fn tab_to(&self, element: &str) {
+    pub(crate) async fn tab_to(&self, element: &str) {
         const MOST: u32 = 80;
         for _ in 0..MOST {
             if self.look(&format!("hasFocus({element})")).await == Value::Bool(true) {

@@ -15,7 +15,7 @@ use super::server::content_type;
 
 /// The content that such a site serves.
 #[derive(Default)]
-pub struct Host {
+pub(crate) struct Host {
     pages: Vec<(&'static str, String)>,
     folder: Option<PathBuf>,
     headers: String,
@@ -27,44 +27,44 @@ pub struct Host {
 
 impl Host {
     /// Creates a host with no pages.
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Self::default()
     }
 
     /// Adds a page at a path such as `"/"`.
-    pub fn with_page(mut self, path: &'static str, html: impl Into<String>) -> Self {
+    pub(crate) fn with_page(mut self, path: &'static str, html: impl Into<String>) -> Self {
         self.pages.push((path, html.into()));
         self
     }
 
     /// Serves the files in a folder.
-    pub fn with_folder(mut self, folder: &Path) -> Self {
+    pub(crate) fn with_folder(mut self, folder: &Path) -> Self {
         assert!(folder.is_dir(), "{} is a folder", folder.display());
         self.folder = Some(folder.to_owned());
         self
     }
 
     /// Adds a header to every response.
-    pub fn with_header(mut self, name: &str, value: &str) -> Self {
+    pub(crate) fn with_header(mut self, name: &str, value: &str) -> Self {
         self.headers += &format!("{name}: {value}\r\n");
         self
     }
 
     /// Serves files with this suffix as generic bytes, like the many hosts whose list of content types is incomplete.
-    pub fn without_kind(mut self, ending: &'static str) -> Self {
+    pub(crate) fn without_kind(mut self, ending: &'static str) -> Self {
         self.unknown = Some(ending);
         self
     }
 
     /// Accepts requests for files with this suffix but never responds.
-    pub fn withholding(mut self, ending: &'static str) -> Self {
+    pub(crate) fn withholding(mut self, ending: &'static str) -> Self {
         self.withheld = Some(ending);
         self
     }
 
     /// Serves the site for the life of the process and returns its URL, which ends with a slash. Browsers
     /// treat `localhost` and `127.0.0.1` as different sites, although both are this machine.
-    pub fn open(self, name: &str) -> String {
+    pub(crate) fn open(self, name: &str) -> String {
         let listener = TcpListener::bind("127.0.0.1:0").expect("a port of this machine is free");
         let port = listener.local_addr().expect("it listens to an address").port();
         let host = Arc::new(self);

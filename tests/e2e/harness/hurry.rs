@@ -22,14 +22,14 @@ const ACT: &str = "(steps) => {
   }";
 
 /// The positions to touch.
-pub struct Plan {
+pub(crate) struct Plan {
     stroke: (Spot, Spot),
     share: Spot,
 }
 
 impl Plan {
     /// Determines the positions on a page of the same size.
-    pub async fn rehearsed(story: &Story, site: &str) -> Self {
+    pub(crate) async fn rehearsed(story: &Story, site: &str) -> Self {
         let page = story.cold().await;
         page.resize(390, 844).await;
         page.visit(&format!("{site}{LINK}")).await;
@@ -39,7 +39,7 @@ impl Plan {
     }
 
     /// Performs the plan, and returns when the dialog shows a link.
-    pub async fn carry_out(&self, page: &Page, site: &str) {
+    pub(crate) async fn carry_out(&self, page: &Page, site: &str) {
         let (from, to) = self.stroke;
         let steps = [("pointerdown", from), ("pointermove", to), ("pointerup", to), ("click", self.share)];
         let steps = json!(steps.map(|(kind, spot)| json!([kind, { "x": spot.x, "y": spot.y }])));

@@ -4,7 +4,7 @@ use data_encoding::BASE64URL_NOPAD;
 use serde_json::{Value, json};
 
 /// Five servers and two clients with no workload.
-pub fn quiet_cluster() -> String {
+pub(crate) fn quiet_cluster() -> String {
     let client = json!({ "workload": { "script": [] } });
     fragment(&json!({
         "schema": 1,
@@ -19,12 +19,12 @@ pub fn quiet_cluster() -> String {
 }
 
 /// Returns the fragment for a document, uncompressed.
-pub fn fragment(document: &Value) -> String {
+pub(crate) fn fragment(document: &Value) -> String {
     format!("#s={}", sealed("j1", &document.to_string()))
 }
 
 /// Returns a payload with a valid checksum.
-pub fn sealed(head: &str, text: &str) -> String {
+pub(crate) fn sealed(head: &str, text: &str) -> String {
     let payload = BASE64URL_NOPAD.encode(text.as_bytes());
     let checksum = crc32fast::hash(payload.as_bytes());
     format!("{head}.{payload}.{checksum:08x}")

@@ -2,11 +2,11 @@
 
 mod browser;
 mod doing;
-pub mod files;
+pub(crate) mod files;
 mod hand;
 mod host;
-pub mod hurry;
-pub mod link;
+pub(crate) mod hurry;
+pub(crate) mod link;
 mod movement;
 mod page;
 mod phone;
@@ -17,11 +17,11 @@ mod site;
 mod stage;
 mod story;
 
-pub use hand::Spot;
-pub use host::Host;
-pub use movement::FIRST_MOVEMENT;
-pub use page::{COMPLETE, Moment, Page};
-pub use server::{address, dist};
-pub use site::Site;
-pub use stage::{Person, Sides};
-pub use story::{Story, tell, tell_within};
+pub(crate) use hand::Spot;
+pub(crate) use host::Host;
+pub(crate) use movement::FIRST_MOVEMENT;
+pub(crate) use page::{COMPLETE, Moment, Page};
+pub(crate) use server::{address, dist};
+pub(crate) use site::Site;
+pub(crate) use stage::{Person, Sides};
+pub(crate) use story::{Story, tell, tell_within};

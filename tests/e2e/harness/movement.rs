@@ -3,7 +3,7 @@
 /// Runs before the page's own scripts so that no movement is missed. `window.firstMovement` is when the
 /// stage's messages were painted for the second time; `window.firstPicture` is the virtual time of the first
 /// frame.
-pub const FIRST_MOVEMENT: &str = "{
+pub(crate) const FIRST_MOVEMENT: &str = "{
     const canvas = CanvasRenderingContext2D.prototype;
     const clear = canvas.clearRect;
     let paintings = 0;

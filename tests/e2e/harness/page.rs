@@ -28,13 +28,13 @@ const TWO_FRAMES: &str = "const [then] = arguments;
   setTimeout(then, 500);
   requestAnimationFrame(() => requestAnimationFrame(then));";
 /// An expression for whether all parts of the page have loaded.
-pub const COMPLETE: &str = "document.querySelector('.app[data-loaded]')";
+pub(crate) const COMPLETE: &str = "document.querySelector('.app[data-loaded]')";
 /// The polling interval.
 const POLL: Duration = Duration::from_millis(25);
 
 /// A page in its own browser. Cloning it clones the handle.
 #[derive(Clone)]
-pub struct Page {
+pub(crate) struct Page {
     client: Client,
     frame: Rc<Cell<Frame>>,
     origins: Rc<RefCell<BTreeSet<String>>>,
@@ -53,7 +53,7 @@ const WHOLE: Frame = Frame { corner: Spot { x: 0.0, y: 0.0 }, scale: 1.0 };
 
 /// The position of the run's cursor, and the run's state there.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Moment {
+pub(crate) struct Moment {
     /// The digest of the state and everything before it.
     pub digest: String,
     /// Virtual time.
@@ -64,7 +64,7 @@ pub struct Moment {
 
 impl Page {
     /// The page in this browser.
-    pub fn new(client: Client) -> Self {
+    pub(crate) fn new(client: Client) -> Self {
         Self {
             client,
             frame: Rc::new(Cell::new(WHOLE)),
@@ -74,18 +74,18 @@ impl Page {
     }
 
     /// The browser.
-    pub fn client(&self) -> &Client {
+    pub(crate) fn client(&self) -> &Client {
         &self.client
     }
 
     /// Opens the page with this URL suffix, and waits until its run appears.
-    pub async fn go(&self, suffix: &str) {
+    pub(crate) async fn go(&self, suffix: &str) {
         self.follow(&format!("{}{suffix}", address())).await;
     }
 
     /// Opens a full link to the page, and waits until its run and all parts of the page have loaded. A page that
     /// is loaded already starts a new application, and keeps only its storage, unless it was [altered](Self::alter).
-    pub async fn follow(&self, link: &str) {
+    pub(crate) async fn follow(&self, link: &str) {
         if !self.remount(link).await {
             self.visit(link).await;
         }
@@ -96,19 +96,19 @@ impl Page {
     }
 
     /// Opens any URL without waiting for its content.
-    pub async fn visit(&self, url: &str) {
+    pub(crate) async fn visit(&self, url: &str) {
         let origin = Url::parse(url).ok().map(|url| url.origin()).filter(Origin::is_tuple);
         self.origins.borrow_mut().extend(origin.as_ref().map(Origin::ascii_serialization));
         self.client.goto(url).await.unwrap_or_else(|error| panic!("{url} opens: {error}"));
     }
 
     /// The origins that were visited, which may have stored something.
-    pub fn origins(&self) -> Vec<String> {
+    pub(crate) fn origins(&self) -> Vec<String> {
         self.origins.borrow().iter().cloned().collect()
     }
 
     /// Resizes the viewport, not the window, to this size.
-    pub async fn resize(&self, width: u32, height: u32) {
+    pub(crate) async fn resize(&self, width: u32, height: u32) {
         if Browser::chosen() != Browser::Chromium {
             return self.resize_window(width, height).await;
         }
@@ -126,7 +126,7 @@ impl Page {
     }
 
     /// Sends a command of the Chrome DevTools protocol. Any but input counts as [altering](Self::alter) the page.
-    pub async fn dev_tools(&self, command: &'static str, given: Value) -> Value {
+    pub(crate) async fn dev_tools(&self, command: &'static str, given: Value) -> Value {
         if !command.starts_with("Input.") {
             self.never_reuse();
         }
@@ -135,7 +135,7 @@ impl Page {
 
     /// Runs a script that replaces one of the browser's functions, or has another effect that outlasts the
     /// application. The page is then not reused.
-    pub async fn alter(&self, body: &str) {
+    pub(crate) async fn alter(&self, body: &str) {
         self.never_reuse();
         self.script(body).await;
     }
@@ -151,7 +151,7 @@ impl Page {
 
     /// Switches to the frame found by an expression; later queries and input apply to that frame. The frame
     /// must not move until it is left.
-    pub async fn enter(&self, frame: &str) {
+    pub(crate) async fn enter(&self, frame: &str) {
         let found = self.look(frame).await;
         let id = found[ELEMENT].as_str().unwrap_or_else(|| panic!("{frame} is {found}, and no element"));
         let lies = self.at_rest(&format!("box_of({frame})")).await;
@@ -163,7 +163,7 @@ impl Page {
 
     /// Returns the value of an expression once it stops changing between frames. A busy page may render no
     /// frames for a while, and would look stable during that time.
-    pub async fn at_rest(&self, expression: &str) -> Value {
+    pub(crate) async fn at_rest(&self, expression: &str) -> Value {
         let mut before = self.until(&format!("there is {expression}"), expression).await;
         loop {
             self.script_later(TWO_FRAMES).await;
@@ -176,36 +176,36 @@ impl Page {
     }
 
     /// Switches back from a frame.
-    pub async fn leave(&self) {
+    pub(crate) async fn leave(&self) {
         self.client.enter_parent_frame().await.expect("there is a page around a frame");
         self.frame.set(WHOLE);
     }
 
     /// Converts a spot in the current frame to window coordinates.
-    pub fn in_window(&self, spot: Spot) -> Spot {
+    pub(crate) fn in_window(&self, spot: Spot) -> Spot {
         let Frame { corner, scale } = self.frame.get();
         Spot { x: (corner.x + spot.x * scale).round(), y: (corner.y + spot.y * scale).round() }
     }
 
     /// Evaluates an expression, which may use the helpers in `look.js`.
-    pub async fn look(&self, expression: &str) -> Value {
+    pub(crate) async fn look(&self, expression: &str) -> Value {
         self.script(&format!("return ({expression});")).await
     }
 
     /// Runs a script and returns its result.
-    pub async fn script(&self, body: &str) -> Value {
+    pub(crate) async fn script(&self, body: &str) -> Value {
         let ran = self.client.execute(&format!("{LOOK}\n{body}"), Vec::new()).await;
         ran.unwrap_or_else(|error| panic!("{body}: {error}"))
     }
 
     /// Runs a script and returns the value it passes to its last argument, a callback.
-    pub async fn script_later(&self, body: &str) -> Value {
+    pub(crate) async fn script_later(&self, body: &str) -> Value {
         let ran = self.client.execute_async(&format!("{LOOK}\n{body}"), Vec::new()).await;
         ran.unwrap_or_else(|error| panic!("{body}: {error}"))
     }
 
     /// Waits until an expression is true, and returns its value.
-    pub async fn until(&self, what: &str, expression: &str) -> Value {
+    pub(crate) async fn until(&self, what: &str, expression: &str) -> Value {
         let deadline = Instant::now() + PATIENCE;
         loop {
             let found = self.look(expression).await;
@@ -227,7 +227,7 @@ impl Page {
     }
 
     /// Returns the cursor's position.
-    pub async fn moment(&self) -> Moment {
+    pub(crate) async fn moment(&self) -> Moment {
         let shown = self.look("moment()").await;
         Moment {
             digest: shown["digest"].as_str().expect("main carries the digest of a run that rests").to_owned(),
@@ -237,13 +237,13 @@ impl Page {
     }
 
     /// Waits until the cursor is at this step.
-    pub async fn until_step(&self, step: u64) -> Moment {
+    pub(crate) async fn until_step(&self, step: u64) -> Moment {
         self.until(&format!("the cursor stands at step {step}"), &format!("moment().step === {step}")).await;
         self.moment().await
     }
 
     /// Saves a screenshot in `target/e2e/`.
-    pub async fn picture(&self, name: &str) {
+    pub(crate) async fn picture(&self, name: &str) {
         match self.client.screenshot().await {
             Ok(png) => fs::write(picture_path(name), png).expect("target/ can be written to"),
             Err(error) => eprintln!("no picture of {name}: {error}"),

@@ -8,7 +8,7 @@ use super::page::Page;
 impl Page {
     /// Emulates a phone as the usual auditing tools do: a processor a quarter as fast, 1.6 Mbit/s, and 150 ms
     /// of latency to the host.
-    pub async fn be_a_phone(&self) {
+    pub(crate) async fn be_a_phone(&self) {
         self.resize(390, 844).await;
         self.dev_tools("Emulation.setCPUThrottlingRate", json!({ "rate": 4 })).await;
         self.dev_tools("Network.enable", json!({})).await;
@@ -18,20 +18,20 @@ impl Page {
     }
 
     /// Makes the pointer a finger, in a window of this size.
-    pub async fn use_a_finger(&self, width: u32, height: u32) {
+    pub(crate) async fn use_a_finger(&self, width: u32, height: u32) {
         self.resize(width, height).await;
         self.dev_tools("Emulation.setTouchEmulationEnabled", json!({ "enabled": true })).await;
     }
 
     /// Taps an element.
-    pub async fn tap(&self, element: &str) {
+    pub(crate) async fn tap(&self, element: &str) {
         let spot = self.spot(element).await;
         self.touch(spot, spot).await;
     }
 
     /// Touches, moves, holds still and releases. Releasing while moving would start a fling, and the browser
     /// would use the next tap only to stop it.
-    pub async fn touch(&self, from: Spot, to: Spot) {
+    pub(crate) async fn touch(&self, from: Spot, to: Spot) {
         const STEPS: u32 = 10;
         const RESTS: u32 = 40;
         let (from, to) = (self.in_window(from), self.in_window(to));

@@ -12,7 +12,7 @@ use super::server::address;
 
 /// What an idle browser shows.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Tab {
+pub(super) enum Tab {
     /// Nothing, and its cache is empty.
     Empty,
     /// The loaded page, without an application in it.
@@ -21,14 +21,14 @@ pub enum Tab {
 
 /// Idle Chromium instances with default settings and no stored state.
 #[derive(Default)]
-pub struct Pool {
+pub(super) struct Pool {
     idle: Mutex<Vec<(Tab, Session)>>,
 }
 
 impl Pool {
     /// Returns the pool shared by the running tests. A static would never be dropped, so the tests own the
     /// pool, and its browsers exit with the last test.
-    pub fn shared() -> Arc<Self> {
+    pub(super) fn shared() -> Arc<Self> {
         static SHARED: Mutex<Weak<Pool>> = Mutex::new(Weak::new());
         let mut shared = SHARED.lock().expect("nobody panics with the lock");
         let pool = shared.upgrade().unwrap_or_default();
@@ -37,7 +37,7 @@ impl Pool {
     }
 
     /// Returns a browser with the wanted tab, or else with an empty one.
-    pub async fn take(&self, wanted: Tab) -> Session {
+    pub(super) async fn take(&self, wanted: Tab) -> Session {
         match self.take_idle(wanted).or_else(|| self.take_idle(Tab::Empty)) {
             Some(session) => session,
             None => Session::start(json!({})).await,
@@ -51,7 +51,7 @@ impl Pool {
     }
 
     /// Removes what a test has left in the browser of this page, and returns the browser to the pool.
-    pub async fn put_back(&self, session: Session, page: &Page) {
+    pub(super) async fn put_back(&self, session: Session, page: &Page) {
         let client = session.client();
         client.release_actions().await.expect("keys and buttons can be released");
         let tab = if page.unmount().await { Tab::Loaded } else { Tab::Empty };

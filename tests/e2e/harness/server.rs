@@ -19,7 +19,7 @@ const WORKER: &str = "offline.js";
 
 /// Returns the page's URL, with a trailing slash. The first call starts the server, which lives as long as
 /// the process. `NETSPLIT_ADDRESS` selects another server, such as `trunk serve`.
-pub fn address() -> &'static str {
+pub(crate) fn address() -> &'static str {
     static ADDRESS: OnceLock<String> = OnceLock::new();
     ADDRESS.get_or_init(|| env::var("NETSPLIT_ADDRESS").unwrap_or_else(|_| start()))
 }
@@ -51,7 +51,7 @@ fn serve(listener: TcpListener) {
 }
 
 /// The folder of the built page.
-pub fn dist() -> PathBuf {
+pub(crate) fn dist() -> PathBuf {
     let dist = PathBuf::from(
         env::var_os("NETSPLIT_DIST").expect("NETSPLIT_DIST names the folder of the built page"),
     );
@@ -60,7 +60,7 @@ pub fn dist() -> PathBuf {
 }
 
 /// Returns the content type for a file name.
-pub fn content_type(name: &str) -> &'static str {
+pub(super) fn content_type(name: &str) -> &'static str {
     match name.rsplit('.').next() {
         Some("html") => "text/html; charset=utf-8",
         Some("css") => "text/css; charset=utf-8",

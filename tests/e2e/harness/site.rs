@@ -13,7 +13,7 @@ use std::thread::{self, JoinHandle};
 use super::server::{content_type, dist};
 
 /// A site with the page in one of its folders.
-pub struct Site {
+pub(crate) struct Site {
     under: &'static str,
     copy: PathBuf,
     at: SocketAddr,
@@ -45,7 +45,7 @@ struct Open {
 
 impl Site {
     /// Creates a named site that serves the page under this path, which starts and ends with a slash.
-    pub fn with_page(name: &str, under: &'static str) -> Self {
+    pub(crate) fn with_page(name: &str, under: &'static str) -> Self {
         let copy = PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/../target/e2e/sites")).join(name);
         // The folder from an earlier test may not exist.
         let _emptied = fs::remove_dir_all(&copy);
@@ -58,32 +58,32 @@ impl Site {
     }
 
     /// Returns the page's URL with a suffix.
-    pub fn url(&self, suffix: &str) -> String {
+    pub(crate) fn url(&self, suffix: &str) -> String {
         format!("http://{}{}{suffix}", self.at, self.under)
     }
 
     /// Returns the path of a served file; changes to it are visible to all later requests.
-    pub fn file(&self, name: &str) -> PathBuf {
+    pub(crate) fn file(&self, name: &str) -> PathBuf {
         self.copy.join(name)
     }
 
     /// Returns the paths requested so far.
-    pub fn asked(&self) -> Vec<String> {
+    pub(crate) fn asked(&self) -> Vec<String> {
         self.requests.lock().expect("no thread of it panics").paths.clone()
     }
 
     /// Makes the next response with this file stop after this many bytes, with its connection left open.
-    pub fn stall(&self, file: &'static str, after: usize) {
+    pub(crate) fn stall(&self, file: &'static str, after: usize) {
         self.requests.lock().expect("no thread of it panics").stalls.push((file, after));
     }
 
     /// Makes all later responses complete.
-    pub fn cancel_stalls(&self) {
+    pub(crate) fn cancel_stalls(&self) {
         self.requests.lock().expect("no thread of it panics").stalls.clear();
     }
 
     /// Resumes serving at the same address.
-    pub fn start(&mut self) {
+    pub(crate) fn start(&mut self) {
         let listener = TcpListener::bind(self.at).expect("its port is free again");
         let ends = Arc::new(AtomicBool::new(false));
         let (copy, under, requests, ended) =
@@ -101,7 +101,7 @@ impl Site {
     }
 
     /// Stops serving, so that connections are refused.
-    pub fn stop(&mut self) {
+    pub(crate) fn stop(&mut self) {
         let Some(Open { ends, listening }) = self.open.take() else { return };
         ends.store(true, Ordering::SeqCst);
         // One last connection wakes the listener.

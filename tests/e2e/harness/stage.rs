@@ -9,7 +9,7 @@ use super::page::Page;
 
 /// A server or client on the stage.
 #[derive(Clone, Debug)]
-pub struct Person {
+pub(crate) struct Person {
     /// `n1`.
     pub id: String,
     /// `n1, leader, term 2, 3 entries, 1 final`.
@@ -20,29 +20,29 @@ pub struct Person {
 
 impl Person {
     /// Returns whether the node is a server rather than a client.
-    pub fn is_server(&self) -> bool {
+    pub(crate) fn is_server(&self) -> bool {
         self.id.starts_with('n')
     }
 
     /// Returns whether the node is the leader, or believes it is.
-    pub fn leads(&self) -> bool {
+    pub(crate) fn leads(&self) -> bool {
         self.says("leader")
     }
 
     /// Returns whether this is one of the parts of the node's label.
-    pub fn says(&self, words: &str) -> bool {
+    pub(crate) fn says(&self, words: &str) -> bool {
         self.label.split(", ").any(|part| part == words)
     }
 
     /// Returns the term shown on the node's badge.
-    pub fn term(&self) -> u64 {
+    pub(crate) fn term(&self) -> u64 {
         let mut parts = self.label.split(", ");
         let badge = parts.find_map(|part| part.strip_prefix("term "));
         badge.and_then(|number| number.parse().ok()).unwrap_or(0)
     }
 
     /// Returns the number of log entries that the node knows to be final.
-    pub fn final_entries(&self) -> u64 {
+    pub(crate) fn final_entries(&self) -> u64 {
         let count = self.label.split(", ").find_map(|part| part.strip_suffix(" final"));
         count.and_then(|number| number.parse().ok()).unwrap_or(0)
     }
@@ -50,7 +50,7 @@ impl Person {
 
 impl Page {
     /// Adds a wall around these nodes through the groups dialog, using only the keyboard.
-    pub async fn wall_by_keys(&self, inside: &[&str]) {
+    pub(crate) async fn wall_by_keys(&self, inside: &[&str]) {
         if self.look("!button(/^groups$/)").await == true {
             self.tab_to("button(/^more$/)").await;
             self.keys(&["Enter"]).await;
@@ -69,20 +69,20 @@ impl Page {
     }
 
     /// Returns all nodes on the stage.
-    pub async fn people(&self) -> Vec<Person> {
+    pub(crate) async fn people(&self) -> Vec<Person> {
         let found = self.look("people()").await;
         found.as_array().expect("the stage has people").iter().map(person).collect()
     }
 
     /// Waits for a leader, and returns the one with the highest term.
-    pub async fn leader(&self) -> Person {
+    pub(crate) async fn leader(&self) -> Person {
         self.until("somebody leads", "people().some((one) => /, leader,/.test(one.label))").await;
         let leaders = self.people().await.into_iter().filter(Person::leads);
         leaders.max_by_key(Person::term).expect("somebody leads")
     }
 
     /// Waits until a node other than these is the leader of a term after `term`.
-    pub async fn leader_after(&self, term: u64, but_not: &[&str]) -> Person {
+    pub(crate) async fn leader_after(&self, term: u64, but_not: &[&str]) -> Person {
         let expression = format!(
             "people().some(({{ id, label }}) => !{but_not:?}.includes(id) && /, leader,/.test(label) \
              && Number(/term (\\d+)/.exec(label)[1]) > {term})"
@@ -92,14 +92,14 @@ impl Page {
     }
 
     /// Returns the current state of a node.
-    pub async fn person(&self, id: &str) -> Person {
+    pub(crate) async fn person(&self, id: &str) -> Person {
         let found = self.people().await.into_iter().find(|person| person.id == id);
         found.unwrap_or_else(|| panic!("{id} is on the stage"))
     }
 
     /// Returns the sides of a cut that isolates the leader, one other server and one client, with the widest
     /// possible gap.
-    pub async fn sides_round_leader(&self) -> Sides {
+    pub(crate) async fn sides_round_leader(&self) -> Sides {
         let people = self.people().await;
         let leader = self.leader().await;
         let others = || people.iter().filter(|person| person.is_server() && person.id != leader.id);
@@ -114,7 +114,7 @@ impl Page {
     }
 
     /// Asserts that exactly the links between the sides are cut, in both directions.
-    pub async fn assert_cut_between(&self, sides: &Sides) {
+    pub(crate) async fn assert_cut_between(&self, sides: &Sides) {
         let links =
             self.look("all('[data-grip^=\"link:\"]').map((link) => [link.dataset.grip, nameOf(link)])").await;
         for link in links.as_array().expect("links are a list") {
@@ -126,12 +126,12 @@ impl Page {
     }
 
     /// Returns the ends of a straight stroke that separates `some` from all other nodes.
-    pub async fn stroke_round(&self, some: &[&str]) -> (Spot, Spot) {
+    pub(crate) async fn stroke_round(&self, some: &[&str]) -> (Spot, Spot) {
         self.stroke_round_in("main", some).await
     }
 
     /// Like `stroke_round`, for the stage inside the selected element, since two stages may be side by side.
-    pub async fn stroke_round_in(&self, place: &str, some: &[&str]) -> (Spot, Spot) {
+    pub(crate) async fn stroke_round_in(&self, place: &str, some: &[&str]) -> (Spot, Spot) {
         let found = self.look(&format!("people(document.querySelector('{place}'))")).await;
         let people: Vec<Person> =
             found.as_array().expect("the stage has people").iter().map(person).collect();
@@ -166,7 +166,7 @@ impl Page {
 
 /// The nodes on each side of a cut.
 #[derive(Clone, Debug)]
-pub struct Sides {
+pub(crate) struct Sides {
     /// The leader, another server and a client.
     pub inside: Vec<Person>,
     /// All other nodes.
@@ -175,7 +175,7 @@ pub struct Sides {
 
 impl Sides {
     /// Returns the names of the nodes inside.
-    pub fn inside_ids(&self) -> Vec<&str> {
+    pub(crate) fn inside_ids(&self) -> Vec<&str> {
         self.inside.iter().map(|person| person.id.as_str()).collect()
     }
 

@@ -20,7 +20,7 @@ use super::pool::{Pool, Tab};
 const LONGEST: Duration = Duration::from_secs(600);
 
 /// A test in progress.
-pub struct Story {
+pub(crate) struct Story {
     name: &'static str,
     pool: Arc<Pool>,
     browsers: RefCell<Vec<InUse>>,
@@ -36,12 +36,16 @@ struct InUse {
 
 /// Runs an end-to-end test. On failure, screenshots of its pages are saved as `target/e2e/<name>.png`. An
 /// error on a console also fails the test.
-pub async fn tell(name: &'static str, plot: impl AsyncFnOnce(&Story) + 'static) {
+pub(crate) async fn tell(name: &'static str, plot: impl AsyncFnOnce(&Story) + 'static) {
     tell_within(LONGEST, name, plot).await;
 }
 
 /// Like `tell`, with a custom timeout.
-pub async fn tell_within(longest: Duration, name: &'static str, plot: impl AsyncFnOnce(&Story) + 'static) {
+pub(crate) async fn tell_within(
+    longest: Duration,
+    name: &'static str,
+    plot: impl AsyncFnOnce(&Story) + 'static,
+) {
     let story = Rc::new(Story {
         name,
         pool: Pool::shared(),
@@ -71,20 +75,20 @@ pub async fn tell_within(longest: Duration, name: &'static str, plot: impl Async
 
 impl Story {
     /// Opens the page with a URL suffix (`?speed=1#scenario=…`; empty for the default page) in a fresh profile.
-    pub async fn open(&self, address: &str) -> Page {
+    pub(crate) async fn open(&self, address: &str) -> Page {
         let page = self.fresh().await;
         page.go(address).await;
         page
     }
 
     /// A fresh profile, whose browser may have the page loaded already.
-    pub async fn fresh(&self) -> Page {
+    pub(crate) async fn fresh(&self) -> Page {
         self.pooled(Tab::Loaded).await
     }
 
     /// A fresh profile with an empty tab and an empty cache, in which every link loads the page. It is for tests of
     /// loading, and of the page inside other pages.
-    pub async fn cold(&self) -> Page {
+    pub(crate) async fn cold(&self) -> Page {
         let page = self.pooled(Tab::Empty).await;
         page.never_reuse();
         page
@@ -100,7 +104,7 @@ impl Story {
 
     /// Closes this test's other browsers, and returns a fresh profile in a newly started one. A throttled
     /// browser keeps most of a core busy even on an empty page, which would slow down the next one.
-    pub async fn fresh_alone(&self) -> Page {
+    pub(crate) async fn fresh_alone(&self) -> Page {
         let errors = self.console_errors().await;
         assert!(errors.is_empty(), "the console was told of errors: {errors:#?}");
         self.close_pages(true).await;
@@ -108,7 +112,7 @@ impl Story {
     }
 
     /// A fresh profile with settings that a user could choose, given as Chromium preferences.
-    pub async fn fresh_with(&self, settings: Value) -> Page {
+    pub(crate) async fn fresh_with(&self, settings: Value) -> Page {
         let page = self.add(Session::start(settings).await, false).await;
         page.never_reuse();
         page
@@ -126,7 +130,7 @@ impl Story {
     }
 
     /// Declares that this test makes the page fail, so console errors are expected.
-    pub fn fails_on_purpose(&self) {
+    pub(crate) fn fails_on_purpose(&self) {
         self.fails_on_purpose.set(true);
     }
 
@@ -162,7 +166,7 @@ impl Story {
 }
 
 /// Returns the path for a screenshot with this name.
-pub fn picture_path(name: &str) -> PathBuf {
+pub(super) fn picture_path(name: &str) -> PathBuf {
     let folder = PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/../target/e2e"));
     fs::create_dir_all(&folder).expect("target/ can be written to");
     folder.join(format!("{name}.png"))

@@ -3,7 +3,7 @@
 use crate::harness::{Page, link, tell};
 
 /// Returns the digest that the command line prints for a link.
-pub fn digest_in_the_terminal(link: &str) -> String {
+pub(crate) fn digest_in_the_terminal(link: &str) -> String {
     let (mut out, mut err) = (Vec::new(), Vec::new());
     netsplit_cli::run(["netsplit", "run", link, "--digest"], &mut out, &mut err);
     assert_eq!(String::from_utf8_lossy(&err), "", "{link}");

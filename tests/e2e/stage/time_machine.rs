@@ -142,7 +142,7 @@ async fn winner(page: &Page) -> String {
 }
 
 /// Moves the cursor to a time by pressing on the timeline and using the arrow keys.
-pub async fn scrub_to(page: &Page, millis: u32) {
+pub(crate) async fn scrub_to(page: &Page, millis: u32) {
     let track = page
         .look(
             "(({ left, width, top, height }) => ({ left, width, y: top + height / 2, \

@@ -4,10 +4,10 @@ use netsplit_scenarios::lesson::own::MARKDOWN;
 
 use crate::harness::Page;
 
-pub const ANSWER: &str = "document.querySelector('.question-block textarea')";
+pub(super) const ANSWER: &str = "document.querySelector('.question-block textarea')";
 
 /// The manual's example, with a second goal and a question.
-pub fn lesson() -> String {
+pub(super) fn lesson() -> String {
     let more = r#"
 ```goal
 name = "two-faults"
@@ -23,19 +23,19 @@ ask = "Why?"
     [include_str!("../../../tests/lessons/same-for-all.md"), more].concat()
 }
 
-pub fn link() -> String {
+pub(super) fn link() -> String {
     MARKDOWN.get().expect("it is built in").lesson(&lesson()).expect("it parses").fragment().to_string()
 }
 
 /// Clicks something that may be below the visible part of the panel.
-pub async fn press(page: &Page, element: &str) {
+pub(super) async fn press(page: &Page, element: &str) {
     page.until(element, element).await;
     page.look(&format!("{element}.scrollIntoView({{ block: 'center' }})")).await;
     page.click(element).await;
 }
 
 /// Predicts, and goes on to the goals. “Two” is right.
-pub async fn predict(page: &Page, choice: &str) {
+pub(super) async fn predict(page: &Page, choice: &str) {
     press(page, &format!("all('.choice label').find((it) => it.textContent === '{choice}')")).await;
     press(page, "button(/^Run it$/)").await;
     press(page, "button(/^Skip to the answer$/)").await;
@@ -43,7 +43,7 @@ pub async fn predict(page: &Page, choice: &str) {
     page.click("button(/^Next$/)").await;
 }
 
-pub async fn meet_first_goal(page: &Page) {
+pub(super) async fn meet_first_goal(page: &Page) {
     // A warning that appears above the hint moves it from under the pointer, and a student would click again.
     for _ in 0..2 {
         if page.look("all('.goal details[open]').length").await == 0 {
@@ -56,11 +56,11 @@ pub async fn meet_first_goal(page: &Page) {
     page.pause().await;
 }
 
-pub async fn answer(page: &Page, text: &str) {
+pub(super) async fn answer(page: &Page, text: &str) {
     press(page, ANSWER).await;
     page.type_text(text).await;
 }
 
-pub async fn until_warned(page: &Page, words: &str) {
+pub(super) async fn until_warned(page: &Page, words: &str) {
     page.until(words, &format!("all('.work-warning')[0]?.textContent.includes({words:?})")).await;
 }

@@ -9,7 +9,7 @@ use super::webm::{self, Chunk};
 use crate::harness::Page;
 
 /// Draws the pointer, which browsers omit from screenshots.
-pub const POINTER: &str = "
+pub(super) const POINTER: &str = "
   addEventListener('pointermove', ({ clientX, clientY }) => {
     const svg = 'http://www.w3.org/2000/svg';
     let pointer = document.getElementById('film-pointer');
@@ -60,7 +60,7 @@ const LABORATORY: &str = "
 const KEY_EVERY: usize = 40;
 
 /// A recording in progress.
-pub struct Film<'a> {
+pub(super) struct Film<'a> {
     page: &'a Page,
     size: (u32, u32),
     /// The length recorded so far, excluding the time between takes.
@@ -70,12 +70,12 @@ pub struct Film<'a> {
 
 impl<'a> Film<'a> {
     /// Starts a recording of a page of this size.
-    pub fn of(page: &'a Page, size: (u32, u32)) -> Self {
+    pub(super) fn of(page: &'a Page, size: (u32, u32)) -> Self {
         Self { page, size, length: Duration::ZERO, pictures: Vec::new() }
     }
 
     /// Records the page for this duration.
-    pub async fn roll(&mut self, long: Duration) {
+    pub(super) async fn roll(&mut self, long: Duration) {
         let began = Instant::now();
         while began.elapsed() < long {
             let at = self.length + began.elapsed();
@@ -87,12 +87,12 @@ impl<'a> Film<'a> {
     }
 
     /// Returns the length recorded so far.
-    pub fn length(&self) -> Duration {
+    pub(super) fn length(&self) -> Duration {
         self.length
     }
 
     /// Encodes the recording as a WebM file. `browser` does the encoding, on any page in a secure context.
-    pub async fn developed(self, browser: &Page) -> Vec<u8> {
+    pub(super) async fn developed(self, browser: &Page) -> Vec<u8> {
         let (width, height) = self.size;
         let config =
             json!({ "codec": "vp09.00.31.08", "width": width, "height": height, "bitrate": 400_000 });

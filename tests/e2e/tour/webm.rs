@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 /// One encoded frame.
-pub struct Chunk {
+pub(super) struct Chunk {
     /// The presentation time.
     pub at: Duration,
     /// Whether this is a key frame.
@@ -16,7 +16,7 @@ pub struct Chunk {
 const REACH: u64 = 32_000;
 
 /// Returns the file's bytes; each cluster starts with a key frame.
-pub fn written((width, height): (u32, u32), length: Duration, chunks: &[Chunk]) -> Vec<u8> {
+pub(super) fn written((width, height): (u32, u32), length: Duration, chunks: &[Chunk]) -> Vec<u8> {
     let head = element(
         0x1A45_DFA3,
         &[

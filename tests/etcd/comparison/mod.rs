@@ -1,8 +1,8 @@
 //! The model beside real etcd. `cargo xtask compare-etcd` runs both; the default tier uses etcd's recorded outcomes.
 
-pub mod model;
-pub mod outcome;
-pub mod table;
+pub(crate) mod model;
+pub(crate) mod outcome;
+pub(crate) mod table;
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 use outcome::{Figure, Outcome};
 
 /// The real runs where an election decides, and the model's elsewhere.
-pub const RUNS: u64 = 20;
+pub(crate) const RUNS: u64 = 20;
 
 /// The files in `situations/`, each with the figure that must agree besides the outcome.
 const SITUATIONS: &[(&str, Figure)] = &[
@@ -48,40 +48,40 @@ const SITUATIONS: &[(&str, Figure)] = &[
 ];
 
 /// A scenario file to run on both sides.
-pub struct Situation {
+pub(crate) struct Situation {
     pub path: PathBuf,
     pub figure: Figure,
 }
 
 impl Situation {
-    pub fn all() -> Vec<Self> {
+    pub(crate) fn all() -> Vec<Self> {
         SITUATIONS
             .iter()
             .map(|&(name, figure)| Self { path: file(&format!("situations/{name}.json")), figure })
             .collect()
     }
 
-    pub fn name(&self) -> String {
+    pub(crate) fn name(&self) -> String {
         self.path.file_stem().unwrap_or_default().to_string_lossy().into_owned()
     }
 }
 
 /// What real etcd did.
 #[derive(Serialize, Deserialize)]
-pub struct Recording {
+pub(crate) struct Recording {
     pub version: String,
     /// By situation.
     pub runs: BTreeMap<String, Vec<Outcome>>,
 }
 
 impl Recording {
-    pub const FILE: &str = "recorded.json";
+    pub(crate) const FILE: &str = "recorded.json";
 
-    pub fn stored() -> Result<Self> {
+    pub(crate) fn stored() -> Result<Self> {
         Ok(serde_json::from_str(&fs::read_to_string(file(Self::FILE))?)?)
     }
 }
 
-pub fn file(name: &str) -> PathBuf {
+pub(crate) fn file(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("etcd").join(name)
 }

@@ -19,7 +19,7 @@ const AS_REAL: [&str; 3] = ["first_leader=1", "client_retry=60s", "client_moves_
 
 impl Situation {
     /// `changes` are parameters, as `NAME=VALUE`.
-    pub fn record(&self, seed: u64, changes: &[String]) -> Result<RunRecord> {
+    pub(crate) fn record(&self, seed: u64, changes: &[String]) -> Result<RunRecord> {
         let name = || self.path.display().to_string();
         let mut record =
             RunRecord::from_json(&text::clean(&fs::read_to_string(&self.path).with_context(name)?))
@@ -33,7 +33,7 @@ impl Situation {
         Ok(record)
     }
 
-    pub fn in_model(&self, changes: &[String]) -> Result<Vec<Outcome>> {
+    pub(crate) fn in_model(&self, changes: &[String]) -> Result<Vec<Outcome>> {
         let outcome = |seed| {
             let record = self.record(seed, changes)?;
             let (observed, run) = observe(&record)?;
@@ -50,7 +50,7 @@ impl Situation {
 }
 
 /// Runs a record to its end.
-pub fn observe(record: &RunRecord) -> Result<(Observed, Box<dyn Run>)> {
+pub(crate) fn observe(record: &RunRecord) -> Result<(Observed, Box<dyn Run>)> {
     let mut run = open(record)?;
     let mut samples = Vec::new();
     for time in sample_times(&record.scenario) {

@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 const TIME_TO_ANSWER: SimDuration = SimDuration::from_secs(1);
 
 #[derive(Clone, Copy)]
-pub struct Request {
+pub(crate) struct Request {
     pub client: NodeId,
     pub operation: Operation,
     pub sent: SimTime,
@@ -27,7 +27,7 @@ pub struct Request {
 }
 
 #[derive(Clone, Copy, PartialEq)]
-pub enum Ending {
+pub(crate) enum Ending {
     Served(Value),
     Refused,
     /// A timeout, or a connection that failed.
@@ -36,7 +36,7 @@ pub enum Ending {
 
 /// The cluster at one of the [`sample_times`].
 #[derive(Clone, Copy)]
-pub struct Sample {
+pub(crate) struct Sample {
     /// The latest term that has a leader.
     pub term: Option<u64>,
     /// How much the first leader has sent to its peers, in any unit.
@@ -44,12 +44,12 @@ pub struct Sample {
 }
 
 /// The scenario's `warm_up` is where the comparison starts.
-pub fn sample_times(scenario: &Scenario) -> [SimTime; 3] {
+pub(crate) fn sample_times(scenario: &Scenario) -> [SimTime; 3] {
     let start = scenario.extension.warm_up.unwrap_or(SimTime::from_millis(1_500)).min(scenario.until);
     [SimTime(start.0 / 2), start, scenario.until]
 }
 
-pub struct Observed {
+pub(crate) struct Observed {
     pub requests: Vec<Request>,
     /// Whether each order was carried out.
     pub orders: Vec<bool>,
@@ -57,7 +57,7 @@ pub struct Observed {
 }
 
 #[derive(Clone, Copy, PartialEq)]
-pub enum Figure {
+pub(crate) enum Figure {
     None,
     /// The longest outage of c1's writes, in seconds.
     Failover,
@@ -71,10 +71,10 @@ pub enum Figure {
 
 /// In words, and as the situation's figure.
 #[derive(Clone, Serialize, Deserialize)]
-pub struct Outcome(pub String, pub Option<f64>);
+pub(crate) struct Outcome(pub String, pub Option<f64>);
 
 impl Observed {
-    pub fn outcome(&self, scenario: &Scenario, figure: Figure) -> Result<Outcome> {
+    pub(crate) fn outcome(&self, scenario: &Scenario, figure: Figure) -> Result<Outcome> {
         let times @ [_, start, end] = sample_times(scenario);
         let mut words = self.service(end);
         if !self.orders.is_empty() {
@@ -164,7 +164,7 @@ impl Observed {
     }
 
     /// As Jepsen writes it. A process is used again once its request has a known outcome.
-    pub fn history(&self) -> String {
+    pub(crate) fn history(&self) -> String {
         let (mut lines, mut free_at) = (Vec::new(), Vec::new());
         for Request { operation, sent, ended, .. } in &self.requests {
             let process = free_at.iter().position(|at| at < sent).unwrap_or(free_at.len());
@@ -198,7 +198,7 @@ fn seconds(time: SimDuration) -> f64 {
     time.0 as f64 / 1e9
 }
 
-pub fn median(values: impl Iterator<Item = f64>) -> Option<f64> {
+pub(crate) fn median(values: impl Iterator<Item = f64>) -> Option<f64> {
     let mut values = Vec::from_iter(values);
     values.sort_by(f64::total_cmp);
     Some(values.get(values.len() / 2)?.midpoint(values[(values.len() - 1) / 2]))

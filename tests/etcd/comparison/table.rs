@@ -8,7 +8,7 @@ use super::{Recording, Situation};
 /// How far the model's median may be from etcd's, as a share of that.
 const TOLERANCE: f64 = 0.25;
 
-pub struct Table {
+pub(crate) struct Table {
     pub text: String,
     /// The situations in which the two sides differ.
     pub differences: Vec<String>,
@@ -16,7 +16,7 @@ pub struct Table {
 
 impl Table {
     /// Runs the model with these changes. A situation without recorded runs is shown as skipped.
-    pub fn new(situations: &[Situation], etcd: &Recording, changes: &[String]) -> Result<Self> {
+    pub(crate) fn new(situations: &[Situation], etcd: &Recording, changes: &[String]) -> Result<Self> {
         let mut text =
             format!("| situation | etcd {} | the model | agree? |\n|---|---|---|---|\n", etcd.version);
         let mut differences = Vec::new();

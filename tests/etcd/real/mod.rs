@@ -3,7 +3,7 @@
 mod api;
 mod cluster;
 mod go_client;
-pub mod network;
+pub(crate) mod network;
 mod plan;
 
 use std::fs;
@@ -17,11 +17,11 @@ use tokio::time::{Instant, sleep_until, timeout, timeout_at};
 
 use crate::comparison::outcome::{Ending, Observed, Request};
 use cluster::Cluster;
-pub use plan::Plan;
+pub(crate) use plan::Plan;
 use plan::Step;
 
 /// Runs a program, and returns what it has printed.
-pub fn output(command: &mut Command) -> Result<String> {
+pub(crate) fn output(command: &mut Command) -> Result<String> {
     let output = command.output().with_context(|| format!("could not start {command:?}"))?;
     ensure!(
         output.status.success(),
@@ -32,7 +32,7 @@ pub fn output(command: &mut Command) -> Result<String> {
 }
 
 /// Unpacks Debian's packages into a folder, since installing them would start a service.
-pub fn from_debian(folder: &Path) -> Result<PathBuf> {
+pub(crate) fn from_debian(folder: &Path) -> Result<PathBuf> {
     let program = folder.join("debian/usr/bin/etcd");
     if !program.with_file_name("etcdctl").exists() {
         fs::create_dir_all(folder)?;
@@ -46,7 +46,7 @@ pub fn from_debian(folder: &Path) -> Result<PathBuf> {
 
 /// Makes one run. The members' logs stay in `folder`.
 #[tokio::main(flavor = "current_thread")]
-pub async fn observe(plan: &Plan, etcd: &Path, folder: &Path) -> Result<Observed> {
+pub(crate) async fn observe(plan: &Plan, etcd: &Path, folder: &Path) -> Result<Observed> {
     let mut cluster = Cluster::start(plan, etcd, folder).await?;
     let patience = Duration::from_nanos(plan.number("client_timeout"));
     let go_client = if plan.rotates() { Some(cluster.start_go_client(patience).await?) } else { None };

@@ -26,7 +26,7 @@ const MARK: &str = "NETSPLIT_IS_ISOLATED";
 pub(super) const PRIVATE: &str = "/run";
 
 /// A command for a program in new namespaces.
-pub fn isolated(program: impl AsRef<OsStr>) -> Command {
+pub(crate) fn isolated(program: impl AsRef<OsStr>) -> Command {
     let mut command = Command::new("unshare");
     command
         .args(["--map-root-user", "--net", "--mount", "--pid", "--mount-proc", "--kill-child"])
@@ -35,7 +35,7 @@ pub fn isolated(program: impl AsRef<OsStr>) -> Command {
     command
 }
 
-pub fn can_isolate() -> bool {
+pub(crate) fn can_isolate() -> bool {
     output(isolated("sh").args(["-c", "ip netns add n1 && ip link add n1 type veth peer name eth0 netns n1"]))
         .is_ok()
 }

@@ -25,7 +25,7 @@ const MOST_SERVERS: u16 = 7;
 /// A link or a disk that is at least this fast is left as the machine has it.
 const NEGLIGIBLE: Duration = Duration::from_millis(2);
 
-pub struct Plan {
+pub(crate) struct Plan {
     pub scenario: Scenario,
     /// The model's requests, which are sent at the same times.
     pub(super) requests: Vec<Request>,
@@ -54,7 +54,7 @@ pub(super) enum Order {
 }
 
 impl Plan {
-    pub fn new(record: RunRecord) -> Result<Self> {
+    pub(crate) fn new(record: RunRecord) -> Result<Self> {
         let scenario = record.scenario.clone();
         ensure!(
             scenario.until <= LONGEST && scenario.nodes <= MOST_SERVERS,
@@ -93,7 +93,7 @@ impl Plan {
     }
 
     /// What it needs and this machine does not have.
-    pub fn lacks(&self, can_isolate: bool) -> Option<&'static str> {
+    pub(crate) fn lacks(&self, can_isolate: bool) -> Option<&'static str> {
         let has_slow_disk = self.steps.iter().any(|(_, step)| matches!(step, Step::SlowDisk(..)));
         if self.has_walls() && !can_isolate {
             Some("iproute2, and the right to make network namespaces")

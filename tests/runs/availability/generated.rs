@@ -4,28 +4,28 @@ use netsplit_sim::id::NodeId;
 use netsplit_sim::random::{Draw, Purpose, Stream};
 use serde_json::{Value, json};
 
-pub struct Dice(Draw);
+pub(crate) struct Dice(Draw);
 
 impl Dice {
-    pub fn new(seed: u64, index: u64) -> Self {
+    pub(crate) fn new(seed: u64, index: u64) -> Self {
         Self(Draw::keyed(seed, Stream::Node(NodeId::client(0)), Purpose::Route, index))
     }
 
-    pub fn below(&mut self, count: usize) -> usize {
+    pub(crate) fn below(&mut self, count: usize) -> usize {
         self.0.below(count as u64) as usize
     }
 
-    pub fn pick<T: Clone>(&mut self, choices: &[T]) -> T {
+    pub(crate) fn pick<T: Clone>(&mut self, choices: &[T]) -> T {
         choices[self.below(choices.len())].clone()
     }
 
-    pub fn millis(&mut self, least: u64, most: u64) -> String {
+    pub(crate) fn millis(&mut self, least: u64, most: u64) -> String {
         format!("{}ms", least + self.0.below(most - least))
     }
 }
 
 /// A run of eight seconds without a fault.
-pub fn healthy(seed: u64) -> Value {
+pub(crate) fn healthy(seed: u64) -> Value {
     let dice = &mut Dice::new(seed, 0);
     let mut document = match seed % 4 {
         0 => store("raft", &json!({ "client_timeout": dice.pick(&["1s", "3s"]) }), dice),
@@ -42,14 +42,14 @@ pub fn healthy(seed: u64) -> Value {
 }
 
 /// The same with one to three faults, and sometimes with lost messages.
-pub fn faulty(seed: u64) -> Value {
+pub(crate) fn faulty(seed: u64) -> Value {
     let (mut document, dice) = (healthy(seed), &mut Dice::new(seed, 1));
     document["faults"] = (0..dice.pick(&[1, 2, 3])).map(|_| fault(dice)).collect();
     document["network"] = json!({ "link": { "loss": dice.pick(&[0, 0, 0, 30_000]) } });
     document
 }
 
-pub fn fault(dice: &mut Dice) -> Value {
+pub(crate) fn fault(dice: &mut Dice) -> Value {
     let server = dice.pick(&["n1", "n2", "n3"]);
     let (action, target) = dice.pick(&[("crash", server), ("pause", server), ("cut", server), ("cut", "c1")]);
     let mut fault = json!({ "do": action, "target": target, "at": dice.millis(100, 7_500) });

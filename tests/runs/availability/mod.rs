@@ -1,6 +1,6 @@
 //! Availability on generated runs: against an independent oracle, across commands, and when seeking.
 
-pub mod generated;
+pub(crate) mod generated;
 mod observed;
 mod oracle;
 
@@ -17,7 +17,7 @@ use netsplit_view::summary::{Status, Summary};
 use rayon::prelude::{IntoParallelIterator, ParallelIterator};
 use serde_json::Value;
 
-pub fn finished(document: &Value) -> (RunRecord, Box<dyn Run>) {
+pub(crate) fn finished(document: &Value) -> (RunRecord, Box<dyn Run>) {
     let record =
         RunRecord::from_json(&document.to_string()).unwrap_or_else(|error| panic!("{error}: {document}"));
     let mut run = open(&record).unwrap_or_else(|error| panic!("{error}: {document}"));
@@ -26,7 +26,7 @@ pub fn finished(document: &Value) -> (RunRecord, Box<dyn Run>) {
 }
 
 /// Compares each stream's verdict and outages at the cursor with the oracle's.
-pub fn check(name: &str, _: &RunRecord, run: &mut dyn Run) {
+pub(crate) fn check(name: &str, _: &RunRecord, run: &mut dyn Run) {
     let streams = Availability::of(run).streams;
     let mut expected = oracle::judge(&observed::requests(run), &observed::facts(run));
     for (verdict, _) in expected.values_mut() {

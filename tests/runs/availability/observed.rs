@@ -12,12 +12,12 @@ use netsplit_sim::time::SimTime;
 
 use super::oracle::{At, Facts, Request, StreamId};
 
-pub fn stream_id(group: Group) -> StreamId {
+pub(super) fn stream_id(group: Group) -> StreamId {
     (group.client.index(), group.is_read, group.route)
 }
 
 /// Replays a run up to its cursor.
-pub fn requests(run: &mut dyn Run) -> Vec<Request> {
+pub(super) fn requests(run: &mut dyn Run) -> Vec<Request> {
     let (end, last) = (run.now(), run.step());
     run.seek_step(Step(0)).unwrap();
     let mut list = List::default();
@@ -89,7 +89,7 @@ fn was_answered(run: &dyn Run) -> bool {
     ended.expect("a request ends with an attempt")
 }
 
-pub fn facts(run: &dyn Run) -> Facts {
+pub(super) fn facts(run: &dyn Run) -> Facts {
     let mut faults = fault::so_far(run);
     faults.retain(|fault| match fault.kind {
         FaultKind::Wall(_) | FaultKind::Crash(_) | FaultKind::Pause(_) => true,

@@ -9,17 +9,17 @@ const MS: u64 = 1_000_000;
 const SECOND: u64 = 1000 * MS;
 
 /// The client, whether these are its reads, and the route.
-pub type StreamId = (u16, bool, Option<u8>);
+pub(super) type StreamId = (u16, bool, Option<u8>);
 
 /// Events happen by ascending `order`; at equal order arrivals come first, then list order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct At {
+pub(super) struct At {
     pub order: u64,
     pub time: u64,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Request {
+pub(super) struct Request {
     pub stream: StreamId,
     pub arrival: At,
     /// When it ended, and whether it was served.
@@ -27,7 +27,7 @@ pub struct Request {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Facts {
+pub(super) struct Facts {
     pub now: u64,
     pub first_fault_or_order: Option<u64>,
     /// The order of the first event that may interrupt the service.
@@ -41,7 +41,7 @@ pub struct Facts {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Outage {
+pub(super) struct Outage {
     pub from: u64,
     pub length: u64,
     /// Without the pause if the definition gives two lengths, and otherwise `length`.
@@ -50,7 +50,7 @@ pub struct Outage {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub(super) enum Verdict {
     Unavailable,
     NoAnswerFor,
     WasUnavailable,
@@ -63,7 +63,7 @@ pub enum Verdict {
 }
 
 /// Each stream's verdict, and its outages in order, without start-up.
-pub fn judge(requests: &[Request], facts: &Facts) -> BTreeMap<StreamId, (Verdict, Vec<Outage>)> {
+pub(super) fn judge(requests: &[Request], facts: &Facts) -> BTreeMap<StreamId, (Verdict, Vec<Outage>)> {
     let streams: BTreeSet<StreamId> = requests.iter().map(|r| r.stream).collect();
     let judge_one = |id: StreamId| {
         let client_was_served =

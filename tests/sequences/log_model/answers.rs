@@ -10,7 +10,7 @@ use super::super::{holds, play};
 use super::model::{Entry, Log, Table, electable, voters};
 
 /// The sequence that consists of this table.
-pub fn typed(table: &[Log]) -> String {
+pub(super) fn typed(table: &[Log]) -> String {
     let rows = (1..).zip(table).map(|(number, log)| {
         let terms = Vec::from_iter(log.entries().map(|entry| entry.term.to_string()));
         format!("S{number}: {}", terms.join(" "))
@@ -19,14 +19,14 @@ pub fn typed(table: &[Log]) -> String {
 }
 
 /// The logs after lines that must hold and violate nothing.
-pub fn logs_after(text: &str) -> Table {
+pub(super) fn logs_after(text: &str) -> Table {
     let run = holds(&play(text));
     assert_eq!(run.violations(), [], "{text}");
     run.topology().servers().map(|id| Log::parse(&field(&*run, id, "log.epochs"))).collect()
 }
 
 /// The ordinary sequence that gives this table, or else the table's verdict.
-pub fn history(table: &[Log]) -> Result<String, Verdict> {
+pub(super) fn history(table: &[Log]) -> Result<String, Verdict> {
     let result = play(&typed(table)).lines.remove(0);
     if result.verdict != Verdict::Holds {
         return Err(result.verdict);
@@ -37,7 +37,7 @@ pub fn history(table: &[Log]) -> Result<String, Verdict> {
 }
 
 /// Compares each server's voters with the model's.
-pub fn check_voters(table: &[Log]) {
+pub(super) fn check_voters(table: &[Log]) {
     let text = format!("{}; who can be elected?", typed(table));
     let sentences = play(&text).lines.remove(1).sentences;
     assert_eq!(sentences.len(), table.len() + 1, "{text}");
@@ -53,7 +53,7 @@ pub fn check_voters(table: &[Log]) {
 
 /// Asks after `text` whether each entry can be lost, and replays a yes after `history`. The long tier asks
 /// about every copy of an entry.
-pub fn losses(text: &str, history: &str, table: &[Log]) -> Vec<(Entry, bool)> {
+pub(super) fn losses(text: &str, history: &str, table: &[Log]) -> Vec<(Entry, bool)> {
     let ask = |number: usize, entry: Entry| {
         let question = format!("{text}; can entry {} of S{number} be lost?", entry.index);
         let answer = play(&question).lines.pop().unwrap();
@@ -80,7 +80,7 @@ pub fn losses(text: &str, history: &str, table: &[Log]) -> Vec<(Entry, bool)> {
 }
 
 /// Whether some log has the entry after lines that must hold and violate nothing. Terms may be of any size.
-pub fn survives(text: &str, entry: Entry) -> bool {
+pub(super) fn survives(text: &str, entry: Entry) -> bool {
     let run = holds(&play(text));
     assert_eq!(run.violations(), [], "{text}");
     let term = entry.term.to_string();

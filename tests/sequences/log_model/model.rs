@@ -8,93 +8,93 @@ use std::hash::Hash;
 
 /// Up to 15 terms from 1 to 15, as hexadecimal digits with the first entry lowest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Log(u64);
+pub(super) struct Log(u64);
 
 /// One log for each server.
-pub type Table = Vec<Log>;
+pub(super) type Table = Vec<Log>;
 
 /// An entry, whose index counts from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Entry {
+pub(super) struct Entry {
     pub index: u32,
     pub term: u64,
 }
 
 /// The number of servers, the longest log and the last term.
 #[derive(Clone, Copy, Debug)]
-pub struct Size {
+pub(super) struct Size {
     pub servers: usize,
     pub entries: u32,
     pub terms: u64,
 }
 
 impl Size {
-    pub fn with_spare(self, entries: u32, terms: u64) -> Self {
+    pub(super) fn with_spare(self, entries: u32, terms: u64) -> Self {
         Self { entries: self.entries + entries, terms: self.terms + terms, ..self }
     }
 
-    pub fn fits(self, table: &[Log]) -> bool {
+    pub(super) fn fits(self, table: &[Log]) -> bool {
         table.iter().all(|log| log.len() <= self.entries && log.last_term() <= self.terms)
     }
 }
 
 impl Log {
-    pub const EMPTY: Self = Self(0);
+    pub(super) const EMPTY: Self = Self(0);
 
-    pub fn parse(terms: &str) -> Self {
+    pub(super) fn parse(terms: &str) -> Self {
         terms.split_whitespace().map(|term| term.parse().unwrap()).fold(Self::EMPTY, Self::appended)
     }
 
-    pub fn len(self) -> u32 {
+    pub(super) fn len(self) -> u32 {
         16 - self.0.leading_zeros() / 4
     }
 
-    pub fn last_term(self) -> u64 {
+    pub(super) fn last_term(self) -> u64 {
         self.0 >> (4 * self.len().saturating_sub(1))
     }
 
-    pub fn prefix(self, length: u32) -> Self {
+    pub(super) fn prefix(self, length: u32) -> Self {
         Self(self.0 & ((1 << (4 * length)) - 1))
     }
 
-    pub fn appended(self, term: u64) -> Self {
+    pub(super) fn appended(self, term: u64) -> Self {
         assert!(term < 16 && self.len() < 15);
         Self(self.0 | (term << (4 * self.len())))
     }
 
-    pub fn entries(self) -> impl Iterator<Item = Entry> {
+    pub(super) fn entries(self) -> impl Iterator<Item = Entry> {
         (1..=self.len()).map(move |index| Entry { index, term: self.prefix(index).last_term() })
     }
 
-    pub fn has(self, entry: Entry) -> bool {
+    pub(super) fn has(self, entry: Entry) -> bool {
         (self.0 >> (4 * (entry.index - 1))) & 15 == entry.term
     }
 
     /// AppendEntries, rules 3 and 4: entries beyond those sent stay, unless an earlier one conflicts.
-    pub fn after_receiving(self, sent: Self) -> Self {
+    pub(super) fn after_receiving(self, sent: Self) -> Self {
         if self.prefix(sent.len()) == sent { self } else { sent }
     }
 }
 
 /// §5.4.1: the servers whose logs are no more up to date than the candidate's.
-pub fn voters(table: &[Log], candidate: usize) -> Vec<usize> {
+pub(super) fn voters(table: &[Log], candidate: usize) -> Vec<usize> {
     let rank = |server: usize| (table[server].last_term(), table[server].len());
     (0..table.len()).filter(|&voter| rank(voter) <= rank(candidate)).collect()
 }
 
 /// The servers for which a majority would vote.
-pub fn electable(table: &[Log]) -> Vec<usize> {
+pub(super) fn electable(table: &[Log]) -> Vec<usize> {
     (0..table.len()).filter(|&server| 2 * voters(table, server).len() > table.len()).collect()
 }
 
 /// The representative of all tables that differ only in the order of their rows.
-pub fn sorted(mut table: Table) -> Table {
+pub(super) fn sorted(mut table: Table) -> Table {
     table.sort_unstable();
     table
 }
 
 /// Every sorted table of this size that some history within the bounds gives.
-pub fn reachable(size: Size, bounds: Size) -> HashSet<Table> {
+pub(super) fn reachable(size: Size, bounds: Size) -> HashSet<Table> {
     let mut tables = HashSet::from([vec![Log::EMPTY; size.servers]]);
     for term in 1..=bounds.terms {
         // The last leader keeps what it writes, so its entries matter only if they fit.
@@ -106,7 +106,7 @@ pub fn reachable(size: Size, bounds: Size) -> HashSet<Table> {
 }
 
 /// The entries that can vanish from all logs within this many elections.
-pub fn losable(table: &[Log], elections: u64, spare_entries: u32) -> HashSet<Entry> {
+pub(super) fn losable(table: &[Log], elections: u64, spare_entries: u32) -> HashSet<Entry> {
     let last_term = table.iter().map(|log| log.last_term()).max().unwrap();
     let longest = table.iter().map(|log| log.len()).max().unwrap() + spare_entries;
     let mut tables = HashSet::from([table.to_vec()]);
@@ -174,7 +174,7 @@ struct Server {
 }
 
 /// Every sorted table of three servers if a leader goes on acting until it hears of a later term.
-pub fn reachable_with_deposed_leaders(bounds: Size) -> HashSet<Table> {
+pub(super) fn reachable_with_deposed_leaders(bounds: Size) -> HashSet<Table> {
     assert_eq!(bounds.servers, 3, "an election takes one other voter");
     let start = [Server { log: Log::EMPTY, current_term: 0, leads: false }; 3];
     let states = closure(HashSet::from([start]), |servers| {

@@ -9,7 +9,7 @@ fn up_to(dice: &mut Dice, most: u32) -> u32 {
 }
 
 /// Every sorted table, including those with decreasing terms or without Log Matching.
-pub fn all(size: Size) -> Vec<Table> {
+pub(super) fn all(size: Size) -> Vec<Table> {
     let mut logs = vec![Log::EMPTY];
     for _ in 0..size.entries {
         let longer = logs.iter().flat_map(|log| (1..=size.terms).map(|term| log.appended(term)));
@@ -23,7 +23,7 @@ pub fn all(size: Size) -> Vec<Table> {
 }
 
 /// The same rows in a random order.
-pub fn shuffled(dice: &mut Dice, mut table: Table) -> Table {
+pub(super) fn shuffled(dice: &mut Dice, mut table: Table) -> Table {
     for row in 1..table.len() {
         table.swap(row, up_to(dice, row as u32) as usize);
     }
@@ -31,7 +31,7 @@ pub fn shuffled(dice: &mut Dice, mut table: Table) -> Table {
 }
 
 /// The table in another order, with later terms, and each entry repeated. If it can occur, so can the result.
-pub fn stretched(dice: &mut Dice, table: Table) -> Table {
+pub(super) fn stretched(dice: &mut Dice, table: Table) -> Table {
     let (gap_after, gap, copies) = (up_to(dice, 8).into(), up_to(dice, 3), dice.pick(&[1, 2, 4]));
     let later = |term: u64| if term > gap_after { term + u64::from(gap) } else { term };
     let stretch = |log: Log| {
@@ -42,7 +42,7 @@ pub fn stretched(dice: &mut Dice, table: Table) -> Table {
 }
 
 /// The end of a legal history: each leader writes up to three entries, and sends prefixes to some servers.
-pub fn from_history(dice: &mut Dice, size: Size) -> Table {
+pub(super) fn from_history(dice: &mut Dice, size: Size) -> Table {
     let mut table = vec![Log::EMPTY; size.servers];
     let deafness = dice.pick(&[1, 2, 4]);
     for term in 1..=size.terms {
@@ -62,7 +62,7 @@ pub fn from_history(dice: &mut Dice, size: Size) -> Table {
 
 /// Random paths in a tree, in which each term adds up to three entries after any earlier entry. Such logs
 /// obey Log Matching and need one leader for each term, so only the elections can make them impossible.
-pub fn from_tree(dice: &mut Dice, size: Size) -> Table {
+pub(super) fn from_tree(dice: &mut Dice, size: Size) -> Table {
     let mut paths = vec![Log::EMPTY];
     let mut ends = Vec::new();
     for term in 1..=size.terms {

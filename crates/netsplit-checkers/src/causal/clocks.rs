@@ -36,7 +36,7 @@ pub(crate) struct Cycle(pub Vec<EventId>);
 impl Clocks {
     /// Computes the clocks of the events selected by `within` from session order, reads-from and the forced
     /// edges among them. Fails with a cycle if there is one.
-    pub fn new(events: &Arc<Events>, within: &[bool], forced: &[ForcedEdge]) -> Result<Self, Cycle> {
+    pub(crate) fn new(events: &Arc<Events>, within: &[bool], forced: &[ForcedEdge]) -> Result<Self, Cycle> {
         let before = Predecessors::new(events, forced);
         let order = order(&before, within)?;
         let width = events.chains.len();
@@ -55,23 +55,23 @@ impl Clocks {
     }
 
     /// The number of events in `chain` that precede or equal `event`.
-    pub fn count(&self, event: EventId, chain: usize) -> u32 {
+    pub(crate) fn count(&self, event: EventId, chain: usize) -> u32 {
         self.counts[event * self.events.chains.len() + chain]
     }
 
     /// Whether `first` comes before `then`.
-    pub fn precedes(&self, first: EventId, then: EventId) -> bool {
+    pub(crate) fn precedes(&self, first: EventId, then: EventId) -> bool {
         let event = &self.events.all[first];
         first != then && self.count(then, event.chain) >= event.at
     }
 
     /// Flags the events that precede or equal `event`.
-    pub fn past(&self, event: EventId) -> Vec<bool> {
+    pub(crate) fn past(&self, event: EventId) -> Vec<bool> {
         (0..self.events.all.len()).map(|other| other == event || self.precedes(other, event)).collect()
     }
 
     /// For each chain, the last write to the key of `event` that precedes `event`.
-    pub fn last_writes(&self, event: EventId) -> impl Iterator<Item = EventId> {
+    pub(crate) fn last_writes(&self, event: EventId) -> impl Iterator<Item = EventId> {
         let chains = self.events.writes.get(&self.events.all[event].key).into_iter().flatten();
         chains.filter_map(move |(chain, writes)| {
             let count = self.count(event, *chain);

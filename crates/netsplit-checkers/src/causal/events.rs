@@ -62,7 +62,7 @@ pub(crate) enum UnsupportedHistory {
 
 impl UnsupportedHistory {
     /// The reason to report when this error stops a search.
-    pub fn stopped(self) -> Stopped {
+    pub(crate) fn stopped(self) -> Stopped {
         match self {
             Self::NoRegister(row) => Stopped::NoRegister { row },
             Self::Ambiguous(read) => Stopped::Repeated { read },
@@ -182,7 +182,11 @@ impl<'a> Reads<'a> {
 
 impl Events {
     /// Builds the events of a history, using only the responses in `known`.
-    pub fn new(history: &History, sessions: &Sessions, known: &[Row]) -> Result<Self, UnsupportedHistory> {
+    pub(crate) fn new(
+        history: &History,
+        sessions: &Sessions,
+        known: &[Row],
+    ) -> Result<Self, UnsupportedHistory> {
         let operations = history.operations();
         let is_register =
             |request: &Request| matches!(request, Request::Read | Request::Write(_) | Request::Cas { .. });
@@ -260,7 +264,7 @@ impl Events {
 
     /// The rows of `events` in ascending order, plus the rows needed to preserve their meaning: the writes
     /// that they read from, and one reader of each unanswered operation.
-    pub fn with_context(&self, events: &[EventId]) -> Vec<Row> {
+    pub(crate) fn with_context(&self, events: &[EventId]) -> Vec<Row> {
         let mut work = events.to_vec();
         let mut rows = BTreeSet::new();
         while let Some(event) = work.pop() {
@@ -282,7 +286,7 @@ impl Events {
 
     /// The rows of a proof, plus the rows needed to preserve their meaning, given all responses. A
     /// compare-and-set whose value is read before its own response arrives has itself read a value too.
-    pub fn in_context(history: &History, sessions: &Sessions, rows: Vec<Row>) -> Vec<Row> {
+    pub(crate) fn in_context(history: &History, sessions: &Sessions, rows: Vec<Row>) -> Vec<Row> {
         let Ok(events) = Self::new(history, sessions, &answers(history)) else { return rows };
         let named = |event: &EventId| rows.binary_search(&events.all[*event].row).is_ok();
         let named: Vec<EventId> = (0..events.all.len()).filter(named).collect();
@@ -290,7 +294,7 @@ impl Events {
     }
 
     /// The immediate predecessors of an event: the previous event in its session, and the writes that it read from.
-    pub fn before(&self, event: EventId) -> impl Iterator<Item = EventId> {
+    pub(crate) fn before(&self, event: EventId) -> impl Iterator<Item = EventId> {
         let Event { previous, source, .. } = &self.all[event];
         let read = if let Source::Writes(writes) = source { writes.as_slice() } else { &[] };
         previous.iter().chain(read).copied()

@@ -12,25 +12,25 @@ pub(crate) struct Narrowing {
 impl Narrowing {
     /// Starts from a prefix of `violated` responses that contains a violation. A proof usually ends near the
     /// first response that reveals one, so the search starts there.
-    pub fn new(violated: usize) -> Self {
+    pub(crate) fn new(violated: usize) -> Self {
         Self { fine: 0, violated, stride: Some(1) }
     }
 
     /// The number of responses to try next, or `None` once the first violating response is known.
-    pub fn attempt(&self) -> Option<usize> {
+    pub(crate) fn attempt(&self) -> Option<usize> {
         let Self { fine, violated, stride } = *self;
         let back = |stride| violated.saturating_sub(stride).max(fine + 1);
         (fine + 1 < violated).then(|| stride.map_or(usize::midpoint(fine, violated), back))
     }
 
     /// Records that the attempt contained no violation.
-    pub fn is_fine(&mut self) {
+    pub(crate) fn is_fine(&mut self) {
         self.fine = self.attempt().unwrap_or(self.fine);
         self.stride = None;
     }
 
     /// Records that the attempt contained a violation, which needs only the first `violated` responses.
-    pub fn is_violated(&mut self, violated: usize) {
+    pub(crate) fn is_violated(&mut self, violated: usize) {
         self.violated = self.attempt().unwrap_or(self.violated).min(violated.max(self.fine + 1));
         self.stride = self.stride.map(|stride| stride * 2);
     }

@@ -37,7 +37,7 @@ pub(crate) struct Proof<'a> {
 impl<'a> Proof<'a> {
     /// Returns the rows that suffice for the contradiction, in ascending order, and the reasons, best first.
     /// The `stuck` row is included even if it only confirms that another operation took effect.
-    pub fn of(
+    pub(crate) fn of(
         events: &'a Events,
         forced: &'a [ForcedEdge],
         contradiction: &Contradiction,
@@ -57,7 +57,7 @@ impl<'a> Proof<'a> {
     /// Builds the proof for a read that returned a value older than `way[0]`. The read, which is the last
     /// event of `way`, should have seen that write because each event precedes the next in its session or was
     /// read by it.
-    pub fn of_way(events: &'a Events, way: &[EventId]) -> (Vec<Row>, Vec<Reason>) {
+    pub(crate) fn of_way(events: &'a Events, way: &[EventId]) -> (Vec<Row>, Vec<Reason>) {
         let (told, named) = (BTreeSet::new(), BTreeSet::new());
         let forced_before = BTreeMap::new();
         let mut proof = Self { events, forced: &[], forced_before, told, named, reasons: Vec::new() };

@@ -46,12 +46,12 @@ const AT_ONCE: usize = 128;
 
 impl Saturation {
     /// Starts building an order of the events in `within` that explains `reads`, a subset of them.
-    pub fn new(events: Arc<Events>, within: Vec<bool>, reads: Vec<EventId>, total: bool) -> Self {
+    pub(crate) fn new(events: Arc<Events>, within: Vec<bool>, reads: Vec<EventId>, total: bool) -> Self {
         Self { events, within, reads, total, forced: Vec::new(), clocks: None, told: 0, before: 0 }
     }
 
     /// The approximate cost of the next call to `step`, in budget steps.
-    pub fn cost(&self) -> u64 {
+    pub(crate) fn cost(&self) -> u64 {
         let chains = self.events.chains.len();
         let cost = match self.clocks {
             None => self.within.iter().filter(|within| **within).count() * (8 + chains) / 64,
@@ -61,7 +61,7 @@ impl Saturation {
     }
 
     /// Runs part of a round. Returns whether a round ended without forcing a new edge.
-    pub fn step(&mut self) -> Result<bool, Contradiction> {
+    pub(crate) fn step(&mut self) -> Result<bool, Contradiction> {
         let Some(clocks) = self.clocks.take() else {
             self.clocks = Some(Clocks::new(&self.events, &self.within, &self.forced)?);
             (self.told, self.before) = (0, self.forced.len());
@@ -78,7 +78,7 @@ impl Saturation {
     }
 
     /// Adds the edges that all reads force, given these clocks. Returns whether none was new.
-    pub fn learn_all(&mut self, clocks: &Clocks) -> Result<bool, Contradiction> {
+    pub(crate) fn learn_all(&mut self, clocks: &Clocks) -> Result<bool, Contradiction> {
         let before = self.forced.len();
         self.learn(clocks, 0..self.reads.len())?;
         Ok(self.forced.len() == before)
@@ -95,7 +95,7 @@ impl Saturation {
     }
 
     /// Checks that the edges forced in the first round form no cycle.
-    pub fn is_order(&self) -> Result<(), Contradiction> {
+    pub(crate) fn is_order(&self) -> Result<(), Contradiction> {
         Clocks::new(&self.events, &self.within, &self.forced)?;
         Ok(())
     }

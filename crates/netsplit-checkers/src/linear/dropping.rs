@@ -19,12 +19,12 @@ pub(crate) struct Minimiser {
 
 impl Minimiser {
     /// Starts with these units, which are tried in order.
-    pub fn new(units: Vec<Vec<OpId>>) -> Self {
+    pub(crate) fn new(units: Vec<Vec<OpId>>) -> Self {
         Self { chunk: units.len(), units, at: 0, gone: BTreeSet::new() }
     }
 
     /// The dropped operations plus the next chunk, or `None` if nothing is left to try.
-    pub fn attempt(&self) -> Option<BTreeSet<OpId>> {
+    pub(crate) fn attempt(&self) -> Option<BTreeSet<OpId>> {
         let chunk = self.units.get(self.at..self.end()).filter(|chunk| !chunk.is_empty())?;
         Some(self.gone.iter().chain(chunk.iter().flatten()).copied().collect())
     }
@@ -34,14 +34,14 @@ impl Minimiser {
     }
 
     /// Drops the current chunk.
-    pub fn accept(&mut self) {
+    pub(crate) fn accept(&mut self) {
         let end = self.end();
         self.gone.extend(self.units.drain(self.at..end).flatten());
         self.halve_at_the_end();
     }
 
     /// Keeps the current chunk.
-    pub fn refuse(&mut self) {
+    pub(crate) fn refuse(&mut self) {
         self.at = self.end();
         self.halve_at_the_end();
     }

@@ -31,7 +31,7 @@ enum KeyStrategy {
 
 impl KeySearch {
     /// Creates the check.
-    pub fn new(model: Model, timeline: Arc<Timeline>) -> Self {
+    pub(super) fn new(model: Model, timeline: Arc<Timeline>) -> Self {
         let way = if zones::apply(model, &timeline) {
             KeyStrategy::Zones { order: Vec::new(), stuck: 0, steps: 0 }
         } else {
@@ -47,7 +47,7 @@ impl KeySearch {
     }
 
     /// Runs for about `steps` steps.
-    pub fn run(&mut self, steps: u64) -> Progress {
+    pub(super) fn run(&mut self, steps: u64) -> Progress {
         let timeline = &self.timeline;
         match &mut self.way {
             KeyStrategy::Search { search, doomed } => match search.run(steps) {
@@ -69,7 +69,7 @@ impl KeySearch {
     }
 
     /// Steps taken.
-    pub fn steps(&self) -> u64 {
+    pub(super) fn steps(&self) -> u64 {
         match &self.way {
             KeyStrategy::Zones { steps, .. } => *steps,
             KeyStrategy::Search { search, .. } => search.steps,
@@ -77,7 +77,7 @@ impl KeySearch {
     }
 
     /// The first response that no order explains, once the search is exhausted.
-    pub fn stuck(&self) -> Stage {
+    pub(super) fn stuck(&self) -> Stage {
         match &self.way {
             KeyStrategy::Search { search, .. } => search.stage(),
             KeyStrategy::Zones { stuck, .. } => *stuck,
@@ -85,7 +85,7 @@ impl KeySearch {
     }
 
     /// The order found, or the one that explains the most responses.
-    pub fn order(&self) -> Vec<Row> {
+    pub(super) fn order(&self) -> Vec<Row> {
         match &self.way {
             KeyStrategy::Search { search, .. } => search.order(),
             KeyStrategy::Zones { order, .. } => order.clone(),

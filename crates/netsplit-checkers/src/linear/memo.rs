@@ -31,13 +31,13 @@ const NONE: u32 = u32::MAX;
 
 impl Memo {
     /// Creates an empty memo for configurations of `width` words.
-    pub fn new(equal: usize, width: usize, most: usize) -> Self {
+    pub(super) fn new(equal: usize, width: usize, most: usize) -> Self {
         Self { equal, width, words: Vec::new(), next: Vec::new(), heads: vec![NONE; 64], most }
     }
 
     /// Returns whether a configuration is new, and stores it if so. Once the memo is full, nothing more is
     /// stored, which costs time but never affects the result.
-    pub fn is_new(&mut self, configuration: &[u64]) -> bool {
+    pub(super) fn is_new(&mut self, configuration: &[u64]) -> bool {
         let bucket = self.bucket(configuration);
         let (mut before, mut at) = (NONE, self.heads[bucket]);
         while at != NONE {

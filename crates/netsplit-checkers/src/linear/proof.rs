@@ -69,7 +69,7 @@ enum Phase {
 
 impl Proof {
     /// Starts from a timeline whose search got stuck at stage `stuck`.
-    pub fn new(model: Model, whole: Arc<Timeline>, stuck: Stage, budget: Budget) -> Self {
+    pub(super) fn new(model: Model, whole: Arc<Timeline>, stuck: Stage, budget: Budget) -> Self {
         let cut = Arc::new(whole.up_to(stuck, |_| true));
         let attempt = KeySearch::new(model, cut.clone());
         let steps = budget.0.min(SHORTENING);
@@ -95,7 +95,7 @@ impl Proof {
     }
 
     /// Runs for about `steps` steps. Returns whether the proof is finished.
-    pub fn run(&mut self, steps: u64) -> bool {
+    pub(super) fn run(&mut self, steps: u64) -> bool {
         let mut slice = steps;
         while !self.is_finished() && slice > 0 {
             let before = self.attempt.steps();
@@ -250,7 +250,7 @@ impl Proof {
     }
 
     /// The proof, together with the order that explains the longest prefix.
-    pub fn witness(&mut self, best: Order) -> Witness {
+    pub(super) fn witness(&mut self, best: Order) -> Witness {
         if let Phase::Values(dropping) | Phase::Reads(dropping) | Phase::Writes(dropping) = &self.phase {
             self.left = Arc::new(self.left.up_to(self.left.last(), |op| !dropping.gone.contains(&op)));
         }

@@ -9,17 +9,17 @@ pub(super) struct Layout {
 
 impl Layout {
     /// The layout for the given numbers of slots and unanswered operations.
-    pub fn new(slots: usize, unanswered: usize) -> Self {
+    pub(super) fn new(slots: usize, unanswered: usize) -> Self {
         Self { slots: slots.div_ceil(64), unanswered: unanswered.div_ceil(64) }
     }
 
     /// The number of words in a configuration.
-    pub fn words(&self) -> usize {
+    pub(super) fn words(&self) -> usize {
         1 + 3 * self.slots + self.unanswered
     }
 
     /// The number of leading words that must be equal for two configurations to be comparable.
-    pub fn equal(&self) -> usize {
+    pub(super) fn equal(&self) -> usize {
         1 + self.slots
     }
 
@@ -59,47 +59,47 @@ const DONE: usize = 1;
 
 impl Sets {
     /// Wraps words that have this layout.
-    pub fn new(layout: &Layout, words: Vec<u64>) -> Self {
+    pub(super) fn new(layout: &Layout, words: Vec<u64>) -> Self {
         Self { layout: *layout, words }
     }
 
     /// The words.
-    pub fn words(&self) -> &[u64] {
+    pub(super) fn words(&self) -> &[u64] {
         &self.words
     }
 
     /// Sets the position.
-    pub fn stand_at(&mut self, place: u64) {
+    pub(crate) fn stand_at(&mut self, place: u64) {
         self.words[0] = place;
     }
 
     /// Whether the operation in a slot must still take effect before it ends.
-    pub fn obliged(&self, slot: usize) -> bool {
+    pub(crate) fn obliged(&self, slot: usize) -> bool {
         bit(&self.words[self.layout.obliged()..], slot)
     }
 
     /// Whether the operation in a slot has taken effect. Reads are not recorded.
-    pub fn happened(&self, slot: usize) -> bool {
+    pub(super) fn happened(&self, slot: usize) -> bool {
         bit(&self.words[DONE..], slot) || bit(&self.words[self.layout.used_slots()..], slot)
     }
 
     /// Whether an unanswered operation has taken effect.
-    pub fn used(&self, place: usize) -> bool {
+    pub(super) fn used(&self, place: usize) -> bool {
         bit(&self.words[self.layout.used_unanswered()..], place)
     }
 
     /// Records the call of the operation in a slot.
-    pub fn oblige(&mut self, slot: usize) {
+    pub(crate) fn oblige(&mut self, slot: usize) {
         set(&mut self.words[self.layout.obliged()..], slot);
     }
 
     /// Frees the operation in a slot: it may still take effect, but no longer has to.
-    pub fn free(&mut self, slot: usize) {
+    pub(super) fn free(&mut self, slot: usize) {
         clear(&mut self.words[self.layout.obliged()..], slot);
     }
 
     /// Records that the operation in a slot takes effect.
-    pub fn happen(&mut self, slot: usize, trace: Trace) {
+    pub(super) fn happen(&mut self, slot: usize, trace: Trace) {
         self.free(slot);
         match trace {
             Trace::Nothing => {}
@@ -109,12 +109,12 @@ impl Sets {
     }
 
     /// Records that an unanswered operation takes effect.
-    pub fn use_up(&mut self, place: usize) {
+    pub(crate) fn use_up(&mut self, place: usize) {
         set(&mut self.words[self.layout.used_unanswered()..], place);
     }
 
     /// Clears a slot whose operation has returned.
-    pub fn leave(&mut self, slot: usize) {
+    pub(super) fn leave(&mut self, slot: usize) {
         self.free(slot);
         clear(&mut self.words[DONE..], slot);
         clear(&mut self.words[self.layout.used_slots()..], slot);

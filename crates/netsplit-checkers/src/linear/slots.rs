@@ -15,7 +15,7 @@ pub(super) struct Slots {
 
 impl Slots {
     /// Gives each answered operation the lowest slot that is free when it is called.
-    pub fn new(timeline: &Timeline) -> Self {
+    pub(super) fn new(timeline: &Timeline) -> Self {
         let answered = timeline.ops.iter().enumerate().filter(|(_, op)| op.ended.is_some());
         let mut calls: Vec<(Stage, OpId)> = answered.map(|(id, op)| (op.called, id)).collect();
         tiny_sort::stable::sort(&mut calls);
@@ -40,23 +40,23 @@ impl Slots {
     }
 
     /// The number of slots.
-    pub fn count(&self) -> usize {
+    pub(super) fn count(&self) -> usize {
         self.users.len()
     }
 
     /// The slot of an answered operation.
-    pub fn of(&self, op: OpId) -> usize {
+    pub(super) fn of(&self, op: OpId) -> usize {
         self.of[op]
     }
 
     /// The operation that occupies a slot at a stage, or will occupy it next.
-    pub fn user(&self, slot: usize, stage: Stage) -> Option<OpId> {
+    pub(super) fn user(&self, slot: usize, stage: Stage) -> Option<OpId> {
         let users = &self.users[slot];
         users.get(users.partition_point(|(end, _)| *end < stage)).map(|(_, op)| *op)
     }
 
     /// The operations called at a stage.
-    pub fn called_at(&self, stage: Stage) -> impl Iterator<Item = OpId> + '_ {
+    pub(crate) fn called_at(&self, stage: Stage) -> impl Iterator<Item = OpId> + '_ {
         let from = self.calls.partition_point(|(called, _)| *called < stage);
         self.calls[from..].iter().take_while(move |(called, _)| *called == stage).map(|(_, op)| *op)
     }

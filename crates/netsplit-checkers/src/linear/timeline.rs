@@ -35,7 +35,7 @@ pub(crate) struct Op {
 
 impl Op {
     /// The value that it writes, if the operation alone determines it.
-    pub fn written(&self) -> Option<&Value> {
+    pub(super) fn written(&self) -> Option<&Value> {
         match &self.request {
             Request::Write(value) | Request::Cas { new: value, .. } | Request::Enqueue(value) => Some(value),
             _ => None,
@@ -43,7 +43,7 @@ impl Op {
     }
 
     /// The value that a register must hold for it to take effect.
-    pub fn needed(&self) -> Option<&Value> {
+    pub(super) fn needed(&self) -> Option<&Value> {
         match &self.request {
             Request::Read => self.answer.as_ref(),
             Request::Cas { expected, .. } => Some(expected),
@@ -52,7 +52,7 @@ impl Op {
     }
 
     /// Whether its response came before the call of `other`.
-    pub fn ends_before(&self, other: &Self) -> bool {
+    pub(crate) fn ends_before(&self, other: &Self) -> bool {
         self.ended.is_some_and(|end| end < other.called)
     }
 }
@@ -78,7 +78,7 @@ struct Touch {
 impl Timeline {
     /// Builds the timeline from one key's operations, in ascending row order. Omits failed operations, which
     /// had no effect, and reads without a response, which reveal nothing.
-    pub fn new<'a>(operations: impl Iterator<Item = (Row, &'a Operation)>) -> Self {
+    pub(super) fn new<'a>(operations: impl Iterator<Item = (Row, &'a Operation)>) -> Self {
         let operations: Vec<(Row, &Operation)> =
             operations.filter(|(_, operation)| tells(operation)).collect();
         let touches = touches(&operations);
@@ -106,18 +106,18 @@ impl Timeline {
     }
 
     /// The stage at which all responses are explained.
-    pub fn last(&self) -> Stage {
+    pub(super) fn last(&self) -> Stage {
         self.returns.len() as Stage
     }
 
     /// The operation in a row of the history.
-    pub fn find(&self, row: Row) -> Option<OpId> {
+    pub(super) fn find(&self, row: Row) -> Option<OpId> {
         self.ops.binary_search_by_key(&row, |op| op.row).ok()
     }
 
     /// The timeline as known just after the response at stage `last`, restricted to the operations that
     /// `keep` selects. Later responses are unknown, and later calls are omitted.
-    pub fn up_to(&self, last: Stage, keep: impl Fn(OpId) -> bool) -> Self {
+    pub(super) fn up_to(&self, last: Stage, keep: impl Fn(OpId) -> bool) -> Self {
         let known = |op: &Op| op.ended.is_some_and(|end| end <= last);
         let there = |id: OpId| {
             let op = &self.ops[id];
@@ -149,7 +149,7 @@ impl Timeline {
     }
 
     /// Whether `first` must take effect before `second`.
-    pub fn precedes(&self, first: OpId, second: OpId) -> bool {
+    pub(super) fn precedes(&self, first: OpId, second: OpId) -> bool {
         self.ops[first].ends_before(&self.ops[second]) || self.ops[second].after == Some(first)
     }
 }

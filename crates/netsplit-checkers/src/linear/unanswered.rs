@@ -20,7 +20,7 @@ pub(super) struct Unanswered {
 
 impl Unanswered {
     /// Groups the unanswered operations into kinds.
-    pub fn new(timeline: &Timeline) -> Self {
+    pub(super) fn new(timeline: &Timeline) -> Self {
         let mut kinds = BTreeMap::<(&Request, Option<OpId>), Vec<OpId>>::new();
         for (id, op) in timeline.ops.iter().enumerate().filter(|(_, op)| op.ended.is_none()) {
             kinds.entry((&op.request, op.after)).or_default().push(id);
@@ -37,7 +37,7 @@ impl Unanswered {
     }
 
     /// For each kind, the first operation other than `but` that has not taken effect.
-    pub fn firsts<'a>(&'a self, sets: &'a Sets, but: Option<OpId>) -> impl Iterator<Item = OpId> + 'a {
+    pub(super) fn firsts<'a>(&'a self, sets: &'a Sets, but: Option<OpId>) -> impl Iterator<Item = OpId> + 'a {
         let unused = move |(from, to): &(usize, usize)| {
             let ops = (*from..*to).filter(|at| !sets.used(*at)).map(|at| self.ops[at]);
             ops.into_iter().find(|op| Some(*op) != but)
@@ -46,7 +46,7 @@ impl Unanswered {
     }
 
     /// The index of an unanswered operation in `ops`.
-    pub fn place(&self, op: OpId) -> usize {
+    pub(super) fn place(&self, op: OpId) -> usize {
         self.places[&op]
     }
 }

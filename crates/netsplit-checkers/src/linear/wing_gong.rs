@@ -122,7 +122,7 @@ struct Best {
 
 impl WingGong {
     /// Creates a search without starting it.
-    pub fn new(model: Model, timeline: Arc<Timeline>) -> Self {
+    pub(super) fn new(model: Model, timeline: Arc<Timeline>) -> Self {
         let (slots, unanswered) = (Slots::new(&timeline), Unanswered::new(&timeline));
         let layout = Layout::new(slots.count(), unanswered.ops.len());
         let mut tied = vec![false; timeline.ops.len()];
@@ -150,12 +150,12 @@ impl WingGong {
     }
 
     /// Makes the search record its dead ends from this stage on.
-    pub fn record_dead_ends(&mut self, from: Stage) {
+    pub(crate) fn record_dead_ends(&mut self, from: Stage) {
         self.dead_ends_from = from;
     }
 
     /// Runs for about `steps` steps.
-    pub fn run(&mut self, steps: u64) -> Progress {
+    pub(super) fn run(&mut self, steps: u64) -> Progress {
         let until = self.steps.saturating_add(steps);
         if !self.begun {
             self.begin();
@@ -181,19 +181,19 @@ impl WingGong {
     }
 
     /// The rows of the order found, or of the one that got farthest.
-    pub fn order(&self) -> Vec<Row> {
+    pub(super) fn order(&self) -> Vec<Row> {
         let order = if self.best.current { &self.order } else { &self.best.order };
         self.in_order(order).iter().map(|op| self.timeline.ops[*op].row).collect()
     }
 
     /// The farthest stage that some order reaches. Once the search is exhausted, no order explains this
     /// stage's response.
-    pub fn stage(&self) -> Stage {
+    pub(super) fn stage(&self) -> Stage {
         self.best.stage
     }
 
     /// Orders that reach the farthest stage and conflict with its response.
-    pub fn dead_ends(&self) -> &[Vec<OpId>] {
+    pub(crate) fn dead_ends(&self) -> &[Vec<OpId>] {
         &self.best.dead_ends
     }
 

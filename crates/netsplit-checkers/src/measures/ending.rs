@@ -4,7 +4,7 @@ use crate::history::{Operation, Outcome, Request, Time};
 
 /// The status of an operation at a point in time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ending {
+pub(super) enum Ending {
     /// Answered at this time.
     Answered(Time),
     /// Rejected at this time. An error does not count as a response.
@@ -15,7 +15,7 @@ pub enum Ending {
 
 impl Ending {
     /// The status of `operation` at time `by`; `None` if it had not been called yet.
-    pub fn of(operation: &Operation, by: Time) -> Option<Self> {
+    pub(super) fn of(operation: &Operation, by: Time) -> Option<Self> {
         if operation.called > by {
             return None;
         }

@@ -46,7 +46,7 @@ impl Nines {
     }
 
     /// The equivalent downtime in a 365-day year, rounded to milliseconds.
-    pub fn milliseconds_a_year(self) -> u64 {
+    pub(crate) fn milliseconds_a_year(self) -> u64 {
         let (lost, asked) = (u128::from(self.asked - self.answered), u128::from(self.asked));
         let milliseconds = (lost * YEAR_MILLISECONDS + asked / 2) / asked;
         u64::try_from(milliseconds).expect("a fraction of a year is at most a year")

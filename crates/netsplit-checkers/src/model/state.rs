@@ -68,7 +68,7 @@ impl State {
     }
 
     /// Formats the state, using `name` to format values.
-    pub fn show_by(&self, name: &dyn Fn(&Value) -> String) -> String {
+    pub(crate) fn show_by(&self, name: &dyn Fn(&Value) -> String) -> String {
         match self {
             Self::Register(value) => name(value),
             Self::Text(text) => format!("\"{text}\""),

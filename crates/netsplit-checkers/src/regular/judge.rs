@@ -45,7 +45,7 @@ pub(super) enum Fault {
 }
 
 impl ReadCheck {
-    pub fn new(model: Model, history: &History, sessions: Sessions, writes: Writes) -> Self {
+    pub(super) fn new(model: Model, history: &History, sessions: Sessions, writes: Writes) -> Self {
         let operations = history.operations();
         let is_read = |row: &Row| operations[*row].request == Request::Read && happened(&operations[*row]);
         let mut reads: Vec<Row> = (0..operations.len()).filter(is_read).collect();
@@ -55,12 +55,12 @@ impl ReadCheck {
     }
 
     /// The approximate cost of checking the next read. Only siblings need sets of all earlier writes.
-    pub fn cost(&self) -> u64 {
+    pub(super) fn cost(&self) -> u64 {
         1 + self.reads.last().filter(|_| self.model == Model::Siblings).map_or(0, |row| *row as u64 / 256)
     }
 
     /// Checks the next read. Returns whether there was one.
-    pub fn step(&mut self, history: &History) -> bool {
+    pub(super) fn step(&mut self, history: &History) -> bool {
         let Some(row) = self.reads.pop() else { return false };
         if let Some((end, fault)) = self.fault(history, row)
             && self.found.is_none_or(|(at, first, _)| (end, row) < (at, first))
@@ -71,7 +71,7 @@ impl ReadCheck {
     }
 
     /// The verdict, once all reads have been checked.
-    pub fn verdict(&self, history: &History) -> Verdict {
+    pub(super) fn verdict(&self, history: &History) -> Verdict {
         let Some((_, read, fault)) = self.found else { return Verdict::Ok(Order::default()) };
         let of_key = &self.writes.0[&history.operations()[read].key];
         Verdict::Violation(ProofBuilder { history, sessions: &self.sessions, of_key }.witness(read, fault))

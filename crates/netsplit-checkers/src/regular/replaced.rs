@@ -32,7 +32,7 @@ struct Memory {
 }
 
 impl OverwriteScan {
-    pub fn new(history: &History, sessions: Sessions, writes: Writes) -> Self {
+    pub(super) fn new(history: &History, sessions: Sessions, writes: Writes) -> Self {
         let mut rows: Vec<Row> = (0..history.operations().len()).collect();
         tiny_sort::stable::sort_by_key(&mut rows, |row| {
             std::cmp::Reverse((history.operations()[*row].called, *row))
@@ -49,12 +49,12 @@ impl OverwriteScan {
     }
 
     /// The approximate cost of processing the next operation.
-    pub fn cost(&self) -> u64 {
+    pub(super) fn cost(&self) -> u64 {
         1 + self.rows.last().map_or(0, |row| *row as u64 / 256)
     }
 
     /// Processes the next operation. Returns whether there was one.
-    pub fn step(&mut self, history: &History) -> bool {
+    pub(super) fn step(&mut self, history: &History) -> bool {
         let Some(row) = self.rows.pop() else { return false };
         let operation = &history.operations()[row];
         let session = self.sessions.of(operation.process);
@@ -77,7 +77,7 @@ impl OverwriteScan {
     }
 
     /// Returns the sessions and the writes, each with the writes that it replaced.
-    pub fn end(&mut self) -> (Sessions, Writes) {
+    pub(super) fn end(&mut self) -> (Sessions, Writes) {
         (std::mem::take(&mut self.sessions), std::mem::take(&mut self.writes))
     }
 

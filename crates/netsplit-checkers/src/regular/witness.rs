@@ -14,7 +14,7 @@ pub(super) struct ProofBuilder<'a> {
 }
 
 impl ProofBuilder<'_> {
-    pub fn witness(&self, read: Row, fault: Fault) -> Witness {
+    pub(super) fn witness(&self, read: Row, fault: Fault) -> Witness {
         let (mut rows, reason) = match fault {
             Fault::NobodyWrote => (Vec::new(), Reason::NobodyWrote { read }),
             Fault::Missed(write) => {

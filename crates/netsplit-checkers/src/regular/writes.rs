@@ -13,7 +13,7 @@ pub(super) type WriteId = usize;
 pub(super) struct WriteSet(Vec<u64>);
 
 impl WriteSet {
-    pub fn insert(&mut self, write: WriteId) {
+    pub(super) fn insert(&mut self, write: WriteId) {
         let word = write / 64;
         if self.0.len() <= word {
             self.0.resize(word + 1, 0);
@@ -21,11 +21,11 @@ impl WriteSet {
         self.0[word] |= 1 << (write % 64);
     }
 
-    pub fn has(&self, write: WriteId) -> bool {
+    pub(super) fn has(&self, write: WriteId) -> bool {
         self.0.get(write / 64).is_some_and(|word| word >> (write % 64) & 1 == 1)
     }
 
-    pub fn unite(&mut self, other: &Self) {
+    pub(crate) fn unite(&mut self, other: &Self) {
         if self.0.len() < other.0.len() {
             self.0.resize(other.0.len(), 0);
         }
@@ -33,7 +33,7 @@ impl WriteSet {
     }
 
     /// The writes that are in `self` but not in `other`.
-    pub fn without<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = WriteId> + 'a {
+    pub(super) fn without<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = WriteId> + 'a {
         let words = self.0.iter().enumerate();
         let left = words.map(|(at, word)| (at, word & !other.0.get(at).copied().unwrap_or_default()));
         left.filter(|(_, word)| *word != 0).flat_map(|(at, word)| {
@@ -67,7 +67,7 @@ pub(super) struct OfKey {
 pub(super) struct Writes(pub BTreeMap<Key, OfKey>);
 
 impl Writes {
-    pub fn of(history: &History) -> Self {
+    pub(super) fn of(history: &History) -> Self {
         let mut keys = BTreeMap::<Key, OfKey>::new();
         for (row, operation) in history.operations().iter().enumerate() {
             let of_key = keys.entry(operation.key).or_default();
@@ -85,7 +85,7 @@ impl Writes {
     }
 
     /// The writes of a key that occurs in the history.
-    pub fn key(&mut self, key: Key) -> &mut OfKey {
+    pub(super) fn key(&mut self, key: Key) -> &mut OfKey {
         self.0.entry(key).or_default()
     }
 }
@@ -109,20 +109,20 @@ impl OfKey {
     }
 
     /// The possible writers of a value that was read by time `by`.
-    pub fn writers(&self, history: &History, value: &Value, by: Time) -> &[WriteId] {
+    pub(super) fn writers(&self, history: &History, value: &Value, by: Time) -> &[WriteId] {
         let writers = self.by_value.get(value).map_or(&[][..], Vec::as_slice);
         &writers[..writers.partition_point(|id| history.operations()[self.all[*id].row].called <= by)]
     }
 
     /// Whether all of a value's [writers](Self::writers) precede a write. The last to end usually decides.
-    pub fn all_precede(&self, history: &History, writers: &[WriteId], then: WriteId) -> bool {
+    pub(crate) fn all_precede(&self, history: &History, writers: &[WriteId], then: WriteId) -> bool {
         let last = writers.last().map(|id| self.all[*id].last_to_end);
         let mut rows = last.into_iter().chain(writers.iter().map(|id| self.all[*id].row));
         rows.all(|row| precedes(history, row, self.all[then].row))
     }
 
     /// The write of this row.
-    pub fn of_row(&self, row: Row) -> Option<WriteId> {
+    pub(super) fn of_row(&self, row: Row) -> Option<WriteId> {
         self.all.binary_search_by_key(&row, |write| write.row).ok()
     }
 }

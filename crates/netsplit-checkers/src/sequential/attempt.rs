@@ -44,7 +44,7 @@ const PATIENCE: u64 = 1_000_000;
 
 impl Attempt {
     /// Creates a search that omits the rows in `gone` and uses only the responses in `known`.
-    pub fn new(model: Model, history: &History, known: &[Row], gone: &BTreeSet<Row>) -> Self {
+    pub(super) fn new(model: Model, history: &History, known: &[Row], gone: &BTreeSet<Row>) -> Self {
         let rows: Vec<Row> = (0..history.operations().len()).filter(|row| !gone.contains(row)).collect();
         let operations = rows.iter().map(|row| history.operations()[*row].clone()).collect();
         let fewer = History::new(operations).expect("a subset of a history is a valid history");
@@ -65,7 +65,7 @@ impl Attempt {
     }
 
     /// Runs for about `steps` steps.
-    pub fn run(&mut self, steps: u64) -> Progress {
+    pub(super) fn run(&mut self, steps: u64) -> Progress {
         let until = self.steps.saturating_add(steps);
         while self.steps < until {
             match &mut self.stage {
@@ -112,7 +112,7 @@ impl Attempt {
     }
 
     /// The order that has explained the most so far.
-    pub fn best(&self) -> Vec<Row> {
+    pub(super) fn best(&self) -> Vec<Row> {
         match &self.stage {
             Stage::Searching(search) => self.named(search.best()),
             _ => Vec::new(),
@@ -120,14 +120,14 @@ impl Attempt {
     }
 
     /// If the constraints were contradictory, the rows involved and the reasons.
-    pub fn contradiction(&self) -> Option<(Vec<Row>, Vec<Reason>)> {
+    pub(crate) fn contradiction(&self) -> Option<(Vec<Row>, Vec<Reason>)> {
         let Stage::Contradicted(rows, reasons) = &self.stage else { return None };
         let reasons = reasons.iter().map(|reason| reason.renamed(&|row| self.rows[row])).collect();
         Some((self.named(rows), reasons))
     }
 
     /// The dead ends of the best order.
-    pub fn dead_ends(&self) -> Vec<Reason> {
+    pub(crate) fn dead_ends(&self) -> Vec<Reason> {
         match &self.stage {
             Stage::Searching(search) => {
                 search.dead_ends().iter().map(|reason| reason.renamed(&|row| self.rows[row])).collect()

@@ -49,7 +49,7 @@ pub(super) struct States {
 }
 
 impl States {
-    pub fn number(&mut self, state: State) -> StateId {
+    pub(super) fn number(&mut self, state: State) -> StateId {
         let next = self.all.len();
         *self.numbers.entry(state).or_insert_with_key(|state| {
             self.all.push(state.clone());
@@ -57,14 +57,14 @@ impl States {
         })
     }
 
-    pub fn get(&self, number: StateId) -> &State {
+    pub(super) fn get(&self, number: StateId) -> &State {
         &self.all[number]
     }
 }
 
 impl Plan {
     /// Builds the plan of a history, using the responses in `known`, which are in response order.
-    pub fn new(model: Model, history: &History, known: &[Row]) -> Self {
+    pub(super) fn new(model: Model, history: &History, known: &[Row]) -> Self {
         let mut ranks = vec![usize::MAX; history.operations().len()];
         known.iter().enumerate().for_each(|(rank, row)| ranks[*row] = rank);
         let keys: BTreeSet<Key> = history.operations().iter().map(|operation| operation.key).collect();
@@ -117,7 +117,7 @@ impl Plan {
     }
 
     /// Adds the constraints that every order must satisfy.
-    pub fn keep(&mut self, events: &Events, forced: &[ForcedEdge]) {
+    pub(super) fn keep(&mut self, events: &Events, forced: &[ForcedEdge]) {
         self.kept = true;
         let mut places = BTreeMap::new();
         for (process, ops) in self.processes.iter().enumerate() {

@@ -12,7 +12,7 @@ pub(crate) struct Follows {
 
 impl Follows {
     /// Computes the relation for all events.
-    pub fn new(events: &Events, clocks: &Clocks) -> Self {
+    pub(super) fn new(events: &Events, clocks: &Clocks) -> Self {
         let words = events.all.len().div_ceil(WORD);
         let mut sets = vec![Vec::new(); events.all.len()];
         // A later event has a larger causal past, so sorting by its size puts causes first.
@@ -37,13 +37,13 @@ impl Follows {
     }
 
     /// The writes that a write follows.
-    pub fn writes_before(&self, write: EventId) -> impl Iterator<Item = EventId> {
+    pub(crate) fn writes_before(&self, write: EventId) -> impl Iterator<Item = EventId> {
         let set = &self.sets[write];
         (0..set.len() * WORD).filter(|event| set[event / WORD] >> (event % WORD) & 1 == 1)
     }
 
     /// The path of reads and writes from `first` to `last`, a write that follows it.
-    pub fn way(&self, events: &Events, first: EventId, last: EventId) -> Vec<EventId> {
+    pub(super) fn way(&self, events: &Events, first: EventId, last: EventId) -> Vec<EventId> {
         let mut way = vec![last];
         let mut event = last;
         while event != first {

@@ -53,14 +53,14 @@ impl<'a> SessionRules<'a> {
     }
 
     /// Read your writes: finds the session's latest write to this key, if the read returned an older value.
-    pub fn unread_own_write(&self, read: EventId) -> Option<Vec<EventId>> {
+    pub(crate) fn unread_own_write(&self, read: EventId) -> Option<Vec<EventId>> {
         let is_own_write = |event: &EventId| self.events.all[*event].writes && self.same_key(*event, read);
         let write = self.earlier(read).find(is_own_write)?;
         self.is_older(read, write).then(|| vec![write, read])
     }
 
     /// Monotonic reads: finds a value that the session read earlier, if this read returned an older one.
-    pub fn newer_value_read_before(&self, read: EventId) -> Option<Vec<EventId>> {
+    pub(crate) fn newer_value_read_before(&self, read: EventId) -> Option<Vec<EventId>> {
         let earlier = self.earlier(read).filter(|earlier| self.same_key(*earlier, read));
         let mut pairs =
             earlier.flat_map(|earlier| self.sources(earlier).iter().map(move |from| (*from, earlier)));
@@ -70,7 +70,7 @@ impl<'a> SessionRules<'a> {
 
     /// Also monotonic reads: finds two earlier reads, where the first returned all of this read's values and
     /// the second none of them. This means that a replaced value has reappeared. Only the last `reach` events are searched.
-    pub fn value_that_came_back(&self, read: EventId, reach: u32) -> Option<[EventId; 3]> {
+    pub(crate) fn value_that_came_back(&self, read: EventId, reach: u32) -> Option<[EventId; 3]> {
         let sources = self.sources(read);
         let earlier =
             || self.earlier(read).take(reach as usize).filter(|earlier| self.same_key(*earlier, read));
@@ -84,7 +84,7 @@ impl<'a> SessionRules<'a> {
 
     /// Monotonic writes: finds a write to this key that the read missed, although its session saw a later
     /// write from the same writer's session. On a single key this would be monotonic reads.
-    pub fn earlier_write_of_its_writer(&self, read: EventId) -> Option<Vec<EventId>> {
+    pub(crate) fn earlier_write_of_its_writer(&self, read: EventId) -> Option<Vec<EventId>> {
         let others = self.earlier(read).filter(|earlier| !self.same_key(*earlier, read));
         let mut pairs =
             others.flat_map(|earlier| self.sources(earlier).iter().map(move |from| (*from, earlier)));
@@ -104,7 +104,7 @@ impl<'a> SessionRules<'a> {
 
     /// Writes follow reads: finds a write to this key that the read missed, although its session saw a write
     /// that follows it. On a single key this would be monotonic reads.
-    pub fn read_before_a_write_seen(&self, follows: &Follows, read: EventId) -> Option<Vec<EventId>> {
+    pub(crate) fn read_before_a_write_seen(&self, follows: &Follows, read: EventId) -> Option<Vec<EventId>> {
         let others = self.earlier(read).filter(|earlier| !self.same_key(*earlier, read));
         let mut pairs =
             others.flat_map(|earlier| self.sources(earlier).iter().map(move |from| (*from, earlier)));

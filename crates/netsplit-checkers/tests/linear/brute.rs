@@ -5,7 +5,7 @@ use netsplit_checkers::history::{Operation, Outcome, Request, Value};
 use netsplit_checkers::model::Model;
 
 /// Whether some order explains a history.
-pub fn explainable(model: Model, history: &[Operation]) -> bool {
+pub(super) fn explainable(model: Model, history: &[Operation]) -> bool {
     let happened = |operation: &&Operation| !matches!(operation.returned, Some((_, Outcome::Fail)));
     let left: Vec<&Operation> = history.iter().filter(happened).collect();
     extend(model, &mut Vec::new(), &left)
@@ -38,13 +38,13 @@ fn ended(operation: &Operation) -> Option<u64> {
 }
 
 /// `earlier` is whether `first` has the lower row.
-pub fn precedes(first: &Operation, then: &Operation, earlier: bool) -> bool {
+pub(super) fn precedes(first: &Operation, then: &Operation, earlier: bool) -> bool {
     let same = first.process == then.process && earlier;
     ended(first).is_some_and(|end| end < then.called.0 || same)
 }
 
 /// Whether the response of `next` is valid after the operations in `before`, which are in a valid order.
-pub fn fits(model: Model, before: &[&Operation], next: &Operation) -> bool {
+pub(super) fn fits(model: Model, before: &[&Operation], next: &Operation) -> bool {
     let before: Vec<&Operation> = before.iter().copied().filter(|earlier| earlier.key == next.key).collect();
     let before = before.as_slice();
     let answer = match &next.returned {

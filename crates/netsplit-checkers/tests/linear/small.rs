@@ -9,7 +9,7 @@ use proptest::{collection, option, sample};
 
 /// An operation whose result is not yet determined.
 #[derive(Clone, Debug)]
-pub struct Sketch {
+pub(super) struct Sketch {
     process: u32,
     key: u32,
     request: Request,
@@ -29,7 +29,7 @@ enum Ending {
 }
 
 /// Up to `operations` operations by three clients on `keys` keys.
-pub fn sketches(model: Model, operations: usize, keys: u32) -> impl Strategy<Value = Vec<Sketch>> {
+pub(super) fn sketches(model: Model, operations: usize, keys: u32) -> impl Strategy<Value = Vec<Sketch>> {
     let ending = prop_oneof![
         12 => sample::select(vec![Ending::Ok]),
         1 => sample::select(vec![Ending::Untold, Ending::Fail]),
@@ -98,7 +98,7 @@ fn answers(model: Model) -> Vec<Value> {
 }
 
 /// Executes the requests on an object, then corrupts the selected responses.
-pub fn history(model: Model, sketches: &[Sketch]) -> History {
+pub(super) fn history(model: Model, sketches: &[Sketch]) -> History {
     let mut rows = rows(sketches);
     let mut order: Vec<usize> = (0..rows.len()).collect();
     order.sort_by_key(|row| rows[*row].1);
@@ -154,7 +154,7 @@ fn rows(sketches: &[Sketch]) -> Vec<(Operation, Time, Ending)> {
 }
 
 /// Makes the written values distinct.
-pub fn distinct(mut sketches: Vec<Sketch>) -> Vec<Sketch> {
+pub(super) fn distinct(mut sketches: Vec<Sketch>) -> Vec<Sketch> {
     for (nth, sketch) in sketches.iter_mut().enumerate() {
         if let Request::Write(value) = &mut sketch.request {
             *value = Value::Number(nth as i64 + 1);

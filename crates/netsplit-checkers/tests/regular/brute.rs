@@ -9,7 +9,7 @@ type Rows = BTreeSet<usize>;
 
 /// Whether each read of a single-value register returned the value of a write that had not been overwritten
 /// before the read started.
-pub fn explainable_alone(history: &[Operation]) -> bool {
+pub(super) fn explainable_alone(history: &[Operation]) -> bool {
     reads(history).all(|(read, value)| {
         let before: Vec<usize> = writes(history).filter(|write| precedes(history, *write, read)).collect();
         let wrote =
@@ -21,7 +21,7 @@ pub fn explainable_alone(history: &[Operation]) -> bool {
 
 /// Whether each read returned the survivors of some set of writes that includes all acknowledged ones, for
 /// some choice of which of their own writes clients reported.
-pub fn explainable_beside(history: &[Operation], sessions: &Sessions) -> bool {
+pub(super) fn explainable_beside(history: &[Operation], sessions: &Sessions) -> bool {
     let own: Vec<(usize, usize)> = writes(history)
         .flat_map(|then| earlier(history, sessions, then).map(move |first| (first, then)))
         .filter(|(first, _)| written(&history[*first]).is_some())

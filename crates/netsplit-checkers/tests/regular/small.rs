@@ -9,7 +9,7 @@ use proptest::{collection, option, sample};
 
 /// An operation whose result is not yet determined.
 #[derive(Clone, Debug)]
-pub struct Sketch {
+pub(super) struct Sketch {
     client: u32,
     writes: bool,
     /// Three delays: since the client's previous operation, until this one takes effect, and until it ends.
@@ -28,7 +28,7 @@ enum Ending {
 }
 
 /// Up to `operations` operations by three clients.
-pub fn sketches(operations: usize) -> impl Strategy<Value = Vec<Sketch>> {
+pub(super) fn sketches(operations: usize) -> impl Strategy<Value = Vec<Sketch>> {
     let ending = prop_oneof![
         12 => sample::select(vec![Ending::Ok]),
         3 => sample::select(vec![Ending::Fail, Ending::Info, Ending::Pending]),
@@ -47,7 +47,7 @@ pub fn sketches(operations: usize) -> impl Strategy<Value = Vec<Sketch>> {
 
 /// The n-th write writes n. With `siblings`, a write replaces only the values that its client has read or
 /// written. Otherwise it replaces all values.
-pub fn history(sketches: &[Sketch], siblings: bool) -> (History, Sessions) {
+pub(super) fn history(sketches: &[Sketch], siblings: bool) -> (History, Sessions) {
     let (mut rows, sessions) = rows(sketches);
     let mut order: Vec<usize> = (0..rows.len()).collect();
     order.sort_by_key(|row| rows[*row].1);

@@ -29,7 +29,7 @@ fn answer(operation: &Operation) -> Option<&Value> {
 }
 
 /// Lamport 1979: whether some interleaving explains all responses.
-pub fn sequential(model: Model, history: &History) -> bool {
+pub(super) fn sequential(model: Model, history: &History) -> bool {
     choices(history).iter().any(|rows| interleave(model, history, rows, &mut Vec::new(), &BTreeMap::new()))
 }
 
@@ -85,7 +85,7 @@ fn fits(seen: &Value, held: &Value) -> bool {
 }
 
 /// Whether some causal order explains the history, by the definitions of the three variants in Bouajjani et al.
-pub fn causal(variant: Variant, history: &History) -> bool {
+pub(super) fn causal(variant: Variant, history: &History) -> bool {
     choices(history).iter().any(|rows| {
         let Some(causes) = causes(history, rows) else { return false };
         match variant {

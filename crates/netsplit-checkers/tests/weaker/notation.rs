@@ -6,7 +6,7 @@ use netsplit_checkers::verdict::{Consistency, Verdict, Witness};
 use netsplit_checkers::words::Names;
 
 /// Names processes and keys by their letters.
-pub struct Letters;
+pub(super) struct Letters;
 
 impl Names for Letters {
     fn process(&self, process: Process) -> String {
@@ -25,7 +25,7 @@ fn letter(number: u32) -> String {
 }
 
 /// Parses a value written as `-`, `3` or `1+2`.
-pub fn value(text: &str) -> Value {
+pub(super) fn value(text: &str) -> Value {
     match text {
         "-" => Value::Absent,
         text if text.contains('+') => {
@@ -56,31 +56,31 @@ fn operation(at: u64, text: &str) -> Operation {
 }
 
 /// Parses a history in which each operation ends before the next starts.
-pub fn history(text: &str) -> History {
+pub(super) fn history(text: &str) -> History {
     let operations = text.split(';').map(str::trim).filter(|text| !text.is_empty());
     let operations = (0..).step_by(10).zip(operations).map(|(at, text)| operation(at, text)).collect();
     History::new(operations).expect("a history")
 }
 
 /// The verdict on a history, with plenty of budget.
-pub fn verdict(what: Consistency, text: &str) -> Verdict {
+pub(super) fn verdict(what: Consistency, text: &str) -> Verdict {
     judge(what, &history(text), Budget::USUAL)
 }
 
 /// Asserts that the verdict has the expected name.
-pub fn check(what: Consistency, text: &str, expected: &str) {
+pub(super) fn check(what: Consistency, text: &str, expected: &str) {
     let verdict = verdict(what, text);
     assert_eq!(verdict.name(), expected, "{} of {text}: {verdict:?}", what.name());
 }
 
 /// Restricts a history to these rows.
-pub fn only(history: &History, rows: &[Row]) -> History {
+pub(super) fn only(history: &History, rows: &[Row]) -> History {
     let operations = rows.iter().map(|row| history.operations()[*row].clone()).collect();
     History::new(operations).expect("a subset of a history is a valid history")
 }
 
 /// Asserts that a witness is a violation on its own, but not without the stuck response.
-pub fn assert_is_proof(what: Consistency, history: &History, witness: &Witness) {
+pub(super) fn assert_is_proof(what: Consistency, history: &History, witness: &Witness) {
     assert!(witness.rows.contains(&witness.stuck), "{witness:?}");
     assert!(!witness.reasons.is_empty());
     let alone = only(history, &witness.rows);

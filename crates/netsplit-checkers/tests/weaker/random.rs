@@ -15,7 +15,7 @@ struct Draw {
 
 /// Parameters for generating histories.
 #[derive(Clone, Copy, Debug)]
-pub struct Shape {
+pub(super) struct Shape {
     pub processes: u32,
     pub keys: u32,
     pub operations: usize,
@@ -23,7 +23,7 @@ pub struct Shape {
     pub siblings: bool,
 }
 
-pub fn histories(shape: Shape) -> impl Strategy<Value = History> {
+pub(super) fn histories(shape: Shape) -> impl Strategy<Value = History> {
     let draw = (0..shape.processes, 0..shape.keys, 0..12_u32, any::<prop::sample::Index>(), 0..25_u64);
     let draw = draw.prop_map(|(process, key, kind, what, took)| Draw { process, key, kind, what, took });
     prop::collection::vec(draw, 1..=shape.operations).prop_map(move |draws| build(&draws, shape))

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, ensure};
 use netsplit_checkers::search::Budget;
 use netsplit_explore::batch::{Sample, Shortfalls};
-use netsplit_explore::sweep::{self, Form, Outliers, Plan, Row, Seeds, Underway};
+use netsplit_explore::sweep::{self, Form, Outliers, Plan, Row, Seeds};
 use netsplit_scenarios::document::expectation::Claim;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::measure::Measure;
@@ -121,7 +121,7 @@ fn rows(
     let mut progress = Progress::begin();
     let mut found = SweepSummary::default();
     out.write_all(form.head_with(plan, measures).as_bytes())?;
-    let make = |seed| Underway::measured(plan, seed, measures);
+    let make = |seed| Row::measured(plan, seed, measures);
     drive((0..).map_while(|n| seeds.nth(n)), make, |outcomes| {
         for (done, outcome) in (1..).zip(outcomes) {
             let (row, sample) = outcome?;

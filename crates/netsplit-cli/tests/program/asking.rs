@@ -2,7 +2,7 @@
 
 use crate::shell::netsplit;
 
-pub fn ask(words: &str) -> crate::shell::Called {
+pub(crate) fn ask(words: &str) -> crate::shell::Called {
     netsplit(&words.split(' ').collect::<Vec<_>>())
 }
 

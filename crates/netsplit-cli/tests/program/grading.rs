@@ -14,11 +14,11 @@ fn record(script: &str) -> RunRecord {
     RunRecord::from_json(&code::document(script, 3)).expect("it compiles")
 }
 
-pub fn exercise(runs: u64) -> Exercise {
+pub(crate) fn exercise(runs: u64) -> Exercise {
     Exercise::from_solution(&record(SOLUTION), runs).expect("it is an exercise")
 }
 
-pub fn link(script: &str) -> String {
+pub(crate) fn link(script: &str) -> String {
     format!("{PAGE}{}", share(&record(script), &Position::default(), &[]))
 }
 

@@ -8,7 +8,7 @@ use crate::running::one_of_each_kind;
 use crate::shell::{Called, file_with, netsplit, netsplit_reading};
 
 /// The path of a history in the test data of `netsplit-formats`.
-pub fn data(name: &str) -> String {
+pub(crate) fn data(name: &str) -> String {
     format!("{}/../netsplit-formats/tests/data/{name}", env!("CARGO_MANIFEST_DIR"))
 }
 

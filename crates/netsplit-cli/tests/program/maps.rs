@@ -4,12 +4,12 @@ use serde_json::{Value, json};
 
 use crate::shell::{netsplit, netsplit_reading};
 
-pub fn chart(body: &str) -> String {
+pub(crate) fn chart(body: &str) -> String {
     format!("flowchart LR\n{body}\n")
 }
 
 /// Ten seconds of writes to the part `a`, over links of 1 ms.
-pub fn document(rate: u32, parts: &[Value]) -> String {
+pub(crate) fn document(rate: u32, parts: &[Value]) -> String {
     let parts = [&[json!({ "name": "users", "kind": "users", "calls": ["a"] })], parts].concat();
     let (load, link) =
         (json!({ "client": "c1", "rate": rate, "reads": 0 }), json!({ "delay": { "constant": "1ms" } }));
@@ -17,12 +17,12 @@ pub fn document(rate: u32, parts: &[Value]) -> String {
 }
 
 /// The JSON that a command prints for a map.
-pub fn answer(command: &str, map: &str, options: &[&str]) -> Value {
+pub(crate) fn answer(command: &str, map: &str, options: &[&str]) -> Value {
     let called = netsplit_reading(&[&[command, "-", "--json"], options].concat(), map);
     serde_json::from_str(&called.out).unwrap_or_else(|_| panic!("{called:?}"))
 }
 
-pub fn number(value: &Value) -> f64 {
+pub(crate) fn number(value: &Value) -> f64 {
     value.as_f64().unwrap_or_else(|| panic!("{value} is no number"))
 }
 

@@ -18,7 +18,7 @@ fn on_one_seed(words: &[&str]) -> Called {
     netsplit(&[&["review"], words, &ONE_SEED].concat())
 }
 
-pub fn row<'a>(review: &'a Value, [fault, scope, target]: [&str; 3]) -> &'a Value {
+pub(crate) fn row<'a>(review: &'a Value, [fault, scope, target]: [&str; 3]) -> &'a Value {
     let mut rows = review["rows"].as_array().expect("it has rows").iter();
     rows.find(|row| row["fault"] == fault && row["scope"] == scope && row["target"] == target).expect(target)
 }

@@ -35,7 +35,7 @@ fn a_name_a_link_and_a_file_are_the_same_run() {
 
 /// The first scenario of each protocol. A call simulates its scenario again, and the libraries behind
 /// the command line are checked with all of them in `tests/gallery.rs`.
-pub fn one_of_each_kind() -> impl Iterator<Item = &'static GalleryItem> {
+pub(crate) fn one_of_each_kind() -> impl Iterator<Item = &'static GalleryItem> {
     let mut seen = BTreeSet::new();
     gallery().iter().filter(move |item| seen.insert(item.path.split('/').next()) || netsplit_seeds::is_full())
 }

@@ -7,26 +7,26 @@ use std::process::{Command, Output, Stdio};
 
 /// The output and exit status of an invocation.
 #[derive(Debug)]
-pub struct Called {
+pub(crate) struct Called {
     pub code: i32,
     pub out: String,
     pub err: String,
 }
 
 /// Runs the program with these arguments.
-pub fn netsplit(words: &[&str]) -> Called {
+pub(crate) fn netsplit(words: &[&str]) -> Called {
     called(Command::new(env!("CARGO_BIN_EXE_netsplit")).args(words).output().expect("the program was built"))
 }
 
 /// Runs the program on this many threads.
-pub fn netsplit_on_threads(words: &[&str], threads: usize) -> Called {
+pub(crate) fn netsplit_on_threads(words: &[&str], threads: usize) -> Called {
     let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
     command.args(words).env("RAYON_NUM_THREADS", threads.to_string());
     called(command.output().expect("the program was built"))
 }
 
 /// Runs the program with `input` on its standard input.
-pub fn netsplit_reading(words: &[&str], input: &str) -> Called {
+pub(crate) fn netsplit_reading(words: &[&str], input: &str) -> Called {
     let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
     command.args(words).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn().expect("the program was built");
@@ -39,7 +39,7 @@ pub fn netsplit_reading(words: &[&str], input: &str) -> Called {
 
 /// Runs a command line in a POSIX shell in `folder`, where `netsplit` is the program.
 #[cfg(unix)]
-pub fn shell_in(folder: &std::path::Path, line: &str) -> Called {
+pub(crate) fn shell_in(folder: &std::path::Path, line: &str) -> Called {
     let mut shell = Command::new("sh");
     shell.args(["-c", &format!("netsplit() {{ \"$0\" \"$@\"; }}; {line}"), env!("CARGO_BIN_EXE_netsplit")]);
     called(shell.current_dir(folder).output().expect("there is a shell"))
@@ -55,14 +55,14 @@ fn called(output: Output) -> Called {
 }
 
 /// The path of a temporary file for this test.
-pub fn file(name: &str) -> PathBuf {
+pub(crate) fn file(name: &str) -> PathBuf {
     let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR"));
     fs::create_dir_all(&folder).expect("target/ can be written to");
     folder.join(name)
 }
 
 /// Creates an empty folder for this test.
-pub fn empty_folder(name: &str) -> PathBuf {
+pub(crate) fn empty_folder(name: &str) -> PathBuf {
     let folder = file(name);
     if folder.exists() {
         fs::remove_dir_all(&folder).expect("target/ can be written to");
@@ -72,7 +72,7 @@ pub fn empty_folder(name: &str) -> PathBuf {
 }
 
 /// Creates a temporary file for this test that contains `text`.
-pub fn file_with(name: &str, text: &str) -> String {
+pub(crate) fn file_with(name: &str, text: &str) -> String {
     let path = file(name);
     fs::write(&path, text).expect("target/ can be written to");
     path.to_str().expect("its path is plain").to_owned()

@@ -13,7 +13,7 @@ fn lesson() -> Lesson {
 }
 
 /// The link to a goal's sample solution, after applying `change`.
-pub fn link(goal: &str, change: impl Fn(&mut RunRecord)) -> String {
+pub(crate) fn link(goal: &str, change: impl Fn(&mut RunRecord)) -> String {
     let lesson = lesson();
     let (step, goal) = lesson.goal(goal).expect("it has this goal");
     let mut record = lesson.solved(step, goal, None).expect("it has a solution").expect("it opens");

@@ -106,7 +106,7 @@ impl Seeds {
     }
 
     /// The seeds from the n-th on.
-    pub fn starting_at(&self, n: u64) -> impl Iterator<Item = u64> {
+    pub(crate) fn starting_at(&self, n: u64) -> impl Iterator<Item = u64> {
         (n..).map_while(|n| self.nth(n))
     }
 

@@ -14,7 +14,6 @@ use super::steps::Taken;
 
 /// A run that meets the goal of a search. It can be serialised, to pass between workers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Finding {
     /// The number of the run in its search, starting at zero.
     pub run: u64,
@@ -42,13 +41,11 @@ impl Finding {
     }
 
     /// The name of the property that is violated, if one is.
-    #[doc(hidden)]
     pub fn property(&self) -> Option<&str> {
         if let Goal::Property(name) = &self.goal { Some(name) } else { None }
     }
 
     /// The consistency model that the history violates, if it violates one.
-    #[doc(hidden)]
     pub fn claim(&self) -> Option<Consistency> {
         let Goal::Inconsistent(claim) = &self.goal else { return None };
         Some(claim.of(model(&self.record.scenario)?))

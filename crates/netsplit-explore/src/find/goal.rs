@@ -8,7 +8,6 @@ use serde::{Deserialize, Serialize};
 /// A condition on a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Goal {
     /// Any property is violated, or the history violates the consistency that the protocol claims.
     Failure,
@@ -34,7 +33,6 @@ pub enum Goal {
 
 /// A goal that makes sense for a protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Offer {
     /// Its name on the command line: `two-leaders`.
     pub name: String,

@@ -32,7 +32,6 @@ mod aim;
 mod blackout;
 mod claims;
 mod coverage;
-#[doc(hidden)]
 pub mod exhaustive;
 mod finding;
 mod goal;
@@ -56,9 +55,7 @@ mod trial;
 #[cfg(test)]
 mod tests;
 
-#[doc(hidden)]
 pub use claims::Verdicts;
-#[doc(hidden)]
 pub use coverage::Coverage;
 pub use finding::Finding;
 pub use goal::{Goal, Offer};

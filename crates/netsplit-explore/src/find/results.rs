@@ -121,13 +121,11 @@ impl Results {
     }
 
     /// The code that has run.
-    #[doc(hidden)]
     pub fn coverage(&self) -> &Coverage {
         &self.coverage
     }
 
     /// What the runs have shown, unless there is a finding.
-    #[doc(hidden)]
     pub fn verdicts(&self) -> Verdicts {
         Verdicts::of(&self.claims, &self.tested)
     }

@@ -49,7 +49,6 @@ const RETRY_WAIT: [SimDuration; 2] = [SimDuration::from_secs(2), SimDuration::fr
 
 /// The choices of the user. The defaults look for any failure within the protocol's own model.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Options {
     /// The name of an [`Offer`], or an expectation in JSON.
     pub want: Option<String>,
@@ -63,7 +62,6 @@ pub struct Options {
 
 /// Why a search cannot start.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum FindError {
     /// The scenario cannot run.
     #[error(transparent)]

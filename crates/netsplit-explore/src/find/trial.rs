@@ -41,7 +41,6 @@ pub struct Trial {
 
 /// The result of one run. It can be serialised, to pass between workers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Outcome {
     /// The number of the run in its search.
     pub run: u64,

@@ -20,7 +20,6 @@ const WORK_PER_RUN: u64 = 50_000_000;
 pub(super) const STEPS: u32 = 20;
 
 /// The runs of one search on one solution, in slices.
-#[doc(hidden)]
 pub struct Grading {
     pub(super) search: Search,
     pub(super) results: Results,

@@ -14,13 +14,11 @@ use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::exercise::Exercise;
 use netsplit_scenarios::pausing::finish;
 
-#[doc(hidden)]
 pub use self::grading::Grading;
 use crate::find::{FindError, Finding, Options, Search};
 
 /// The verdict on one solution.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Grade {
     /// Whether the solution held in all the runs that the exercise asks for.
     pub has_passed: bool,
@@ -58,7 +56,6 @@ pub fn grade(exercise: &Exercise, text: &str, seed: u64) -> Grade {
 }
 
 /// Like [`grade`], for the page.
-#[doc(hidden)]
 pub async fn grade_with_pauses(exercise: &Exercise, text: &str, seed: u64) -> Grade {
     match exercise.record_with(text) {
         Ok(record) => {

@@ -49,7 +49,7 @@ impl Legs {
     }
 
     /// Yammer's store.
-    pub fn ymmr() -> Self {
+    pub(crate) fn ymmr() -> Self {
         let near = pareto_or_exponential(982_000, (1_500_000, 3_800), 0.0217);
         Self { w: pareto_or_exponential(939_000, (3_000_000, 3_350), 0.0028), ..Self::all(near) }
     }

@@ -70,7 +70,7 @@ impl Impact {
     }
 
     /// Whether an acknowledged write was lost.
-    pub fn loses_data(&self) -> bool {
+    pub(crate) fn loses_data(&self) -> bool {
         self.violated.iter().any(|name| name == "nothing-lost")
     }
 

@@ -50,7 +50,7 @@ pub enum Failure {
 
 impl Failure {
     /// The site that is gone, together with its client.
-    pub fn lost_site(self) -> Option<usize> {
+    pub(crate) fn lost_site(self) -> Option<usize> {
         match self {
             Self::Lost(site) | Self::LostWithServer(site, _) => Some(site),
             Self::None | Self::CutOff(_) | Self::LinkCut(..) => None,

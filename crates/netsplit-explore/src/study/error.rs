@@ -11,7 +11,6 @@ use crate::sweep::BadSeeds;
 
 /// Why a study, or one of its points, cannot be run.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum BadStudy {
     /// No variable of the scenario has this name.
     #[error("{}", say!("this scenario has no variable “{name}”; it has {known}, and any JSON pointer to a number, such as /disk/constant", name, known))]

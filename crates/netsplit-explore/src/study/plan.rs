@@ -110,7 +110,6 @@ impl Plan {
     }
 
     /// Measures only reads (`Some(true)`), or only the other requests.
-    #[doc(hidden)]
     pub fn of_reads(self, reads: Option<bool>) -> Self {
         Self { reads, ..self }
     }

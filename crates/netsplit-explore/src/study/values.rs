@@ -23,7 +23,7 @@ fn scale(unit: Unit) -> f64 {
 }
 
 /// A variable's value in seconds, requests a second, or as a share of 1.
-pub fn in_unit(value: u64, unit: Unit) -> f64 {
+pub(crate) fn in_unit(value: u64, unit: Unit) -> f64 {
     value as f64 / scale(unit)
 }
 

@@ -134,13 +134,11 @@ impl Variable {
     }
 
     /// The name of a value of a protocol's choice or switch. Those of a map have been released as numbers.
-    #[doc(hidden)]
     pub fn name_of(&self, value: f64) -> Option<&'static str> {
         self.choices.get(value as usize).copied().filter(|_| !matches!(self.edit, Edit::Setting(..)))
     }
 
     /// Gives it one value, as that is typed.
-    #[doc(hidden)]
     pub fn set(self, record: &mut RunRecord, text: &str) -> Result<(), BadStudy> {
         let variable = self.written_as(text);
         variable.edit.apply(record, one(&variable.numbered(text)?, variable.unit)?)

@@ -7,18 +7,14 @@ mod merge;
 mod outliers;
 mod plan;
 mod row;
-mod slices;
 mod table;
-mod underway;
 
 pub use crate::batch::seeds::{BadSeeds, Seeds, Shard};
 pub use merge::{BadMerge, merge};
 pub use outliers::{Outlier, Outliers};
 pub use plan::Plan;
 pub use row::{Ended, Latency, Row, Stalest};
-pub use slices::{Progress, Sweep};
 pub use table::Form;
-pub use underway::Underway;
 
 #[cfg(test)]
 mod tests;

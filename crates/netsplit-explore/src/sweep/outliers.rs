@@ -41,7 +41,6 @@ impl Outliers {
     }
 
     /// The same with the measures that people are shown elsewhere, and the reason why a run stopped.
-    #[doc(hidden)]
     pub fn add_measured(&mut self, plan: &Plan, row: &Row, sample: &Sample) {
         let requests = &sample.readings[0].summary;
         let extremes =

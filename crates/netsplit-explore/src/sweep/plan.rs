@@ -38,7 +38,6 @@ impl Plan {
     }
 
     /// Measures only reads (`Some(true)`), or only the other requests.
-    #[doc(hidden)]
     pub fn of_reads(self, reads: Option<bool>) -> Self {
         Self { reads, ..self }
     }
@@ -67,7 +66,6 @@ impl Plan {
     }
 
     /// That run with its checks, and with these measures of all its requests.
-    #[doc(hidden)]
     pub fn task(&self, seed: u64, measures: &[Measure]) -> Task {
         let claims = self.judged.iter().map(|claim| Claim(claim.name())).collect();
         let checks = Some(Checks { claims, steps: self.budget.0, lost_writes: false });

@@ -2,9 +2,12 @@
 
 use netsplit_checkers::history::{History, Outcome, Time};
 use netsplit_checkers::measures::{Latencies, Quantile, Span};
+use netsplit_scenarios::document::error::OpenError;
 use netsplit_scenarios::document::expectation::Answer;
+use netsplit_scenarios::measure::Measure;
 use netsplit_sim::encode::Digest;
 
+use super::plan::Plan;
 use crate::batch::{Sample, Trial};
 
 /// The result for one seed.
@@ -90,6 +93,13 @@ impl Ended {
 }
 
 impl Row {
+    /// Runs one seed. Also returns the sample, whose one reading has these measures.
+    pub fn measured(plan: &Plan, seed: u64, measures: &[Measure]) -> Result<(Self, Sample), OpenError> {
+        let mut trial = Trial::begin(plan.task(seed, measures))?;
+        let sample = trial.finish();
+        Ok((Self::of(&trial, &sample), sample))
+    }
+
     /// The row of a finished trial.
     pub(super) fn of(trial: &Trial, sample: &Sample) -> Self {
         let (run, verdict, stale) = (&trial.run, &sample.verdict, sample.verdict.staleness);
@@ -139,7 +149,7 @@ impl Row {
     }
 
     /// The latency at a quantile, in nanoseconds.
-    pub fn latency_at(&self, quantile: Quantile) -> Option<u64> {
+    pub(crate) fn latency_at(&self, quantile: Quantile) -> Option<u64> {
         self.latency.iter().find(|latency| latency.quantile == quantile).map(|latency| latency.nanos)
     }
 }

@@ -34,7 +34,6 @@ impl Form {
     }
 
     /// The same with one more column for each of these measures.
-    #[doc(hidden)]
     pub fn head_with(self, plan: &Plan, measures: &[Measure]) -> String {
         match self {
             Self::Csv => columns(plan, measures).join(",") + "\n",
@@ -48,7 +47,6 @@ impl Form {
     }
 
     /// The same with the `values` of these measures.
-    #[doc(hidden)]
     pub fn line_with(self, plan: &Plan, row: &Row, measures: &[Measure], values: &[Option<f64>]) -> String {
         let cells = cells(plan, row).into_iter().chain(values.iter().copied().map(Cell::measured));
         match self {

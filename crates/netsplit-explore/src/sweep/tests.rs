@@ -5,7 +5,7 @@ use netsplit_scenarios::document::expectation::Claim;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::gallery;
 
-use super::{BadMerge, BadSeeds, Form, Outliers, Plan, Seeds, Sweep, Underway, merge};
+use super::{BadMerge, BadSeeds, Form, Outliers, Plan, Row, Seeds, merge};
 
 fn record(name: &str) -> RunRecord {
     gallery::find(name).expect("it is in the gallery").record().expect("it is valid")
@@ -19,29 +19,22 @@ fn seeds(text: &str) -> Seeds {
     text.parse().expect("a range")
 }
 
-/// The output of a sweep that runs in slices of `effort` events.
-fn swept(plan: &Plan, seeds: Seeds, form: Form, effort: u32) -> String {
-    let mut sweep = Sweep::new(plan.clone(), seeds);
-    while !sweep.go_on(effort).expect("it opens").is_over() {}
-    sweep.rows().iter().fold(form.head(plan), |text, row| text + form.line(plan, row).as_str())
+fn row(plan: &Plan, seed: u64) -> Row {
+    Row::measured(plan, seed, &[]).expect("it opens").0
 }
 
-#[test]
-fn slices_do_not_change_a_row() {
-    let plan = plan("raft/minority-leader");
-    let whole = Underway::whole(&plan, 5).expect("it opens");
-    let sliced = swept(&plan, seeds("5"), Form::Csv, 7);
-    assert_eq!(sliced, Form::Csv.head(&plan) + Form::Csv.line(&plan, &whole).as_str());
-    assert!(whole.ok > 0 && whole.events > 100 && whole.messages > 0 && whole.answered_ppm.is_some());
+fn swept(plan: &Plan, seeds: Seeds, form: Form) -> String {
+    let rows = (0..).map_while(|index| seeds.nth(index)).map(|seed| row(plan, seed));
+    rows.fold(form.head(plan), |text, row| text + form.line(plan, &row).as_str())
 }
 
 #[test]
 fn a_row_has_a_cell_for_every_column() {
     let plan = plan("raft/minority-leader");
-    let csv = swept(&plan, seeds("0..2"), Form::Csv, u32::MAX);
+    let csv = swept(&plan, seeds("0..2"), Form::Csv);
     let widths: Vec<usize> = csv.lines().map(|line| line.split(',').count()).collect();
     assert_eq!(widths, [widths[0]; 3]);
-    let json = swept(&plan, seeds("1"), Form::JsonLines, u32::MAX);
+    let json = swept(&plan, seeds("1"), Form::JsonLines);
     let row: serde_json::Value = serde_json::from_str(&json).expect("it is JSON");
     assert_eq!((row["seed"].as_u64(), row["linearizable"].as_str()), (Some(1), Some("ok")));
     assert_eq!(row["scenario"].as_str().map(|name| name.starts_with("raft/minority-leader@")), Some(true));
@@ -51,10 +44,10 @@ fn a_row_has_a_cell_for_every_column() {
 fn shards_merge_to_the_bytes_of_one_sweep() {
     let plan = plan("raft/first-election");
     for form in [Form::Csv, Form::JsonLines] {
-        let whole = swept(&plan, seeds("3..14"), form, u32::MAX);
+        let whole = swept(&plan, seeds("3..14"), form);
         let shards: Vec<String> = (0..4)
             .map(|index| format!("{index}/4").parse().expect("a shard"))
-            .map(|shard| swept(&plan, seeds("3..14").of_shard(shard), form, u32::MAX))
+            .map(|shard| swept(&plan, seeds("3..14").of_shard(shard), form))
             .collect();
         let named = || ["c", "a", "d", "b"].into_iter().zip([2, 0, 3, 1].map(|index| &*shards[index]));
         assert_eq!(merge(named()).as_ref(), Ok(&whole));
@@ -98,7 +91,7 @@ fn seeds_and_shards_are_read_or_refused() {
 fn a_seed_that_violates_a_property_is_an_outlier_with_its_link() {
     let plan = plan("raft/amnesia-vote");
     let own = record("raft/amnesia-vote").scenario.seed;
-    let row = Underway::whole(&plan, own).expect("it opens");
+    let row = row(&plan, own);
     let mut outliers = Outliers::default();
     outliers.add(&plan, &row);
     let found = outliers.list();

@@ -37,7 +37,6 @@
 //! # Ok::<(), netsplit_formats::history::bad::BadHistory>(())
 //! ```
 
-#[doc(hidden)]
 pub mod alternatives;
 pub mod bad;
 mod export_history;
@@ -45,7 +44,6 @@ pub(crate) mod form;
 mod function;
 mod guess;
 mod half;
-#[doc(hidden)]
 pub mod initial;
 mod joining;
 pub(crate) mod json;
@@ -54,7 +52,6 @@ mod log_line;
 pub(crate) mod maelstrom;
 mod nemesis;
 mod pairing;
-#[doc(hidden)]
 pub mod reading;
 mod remarks;
 mod times;
@@ -123,7 +120,6 @@ pub struct Lines {
 
 /// A history, with statistics from parsing it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ParsedHistory {
     /// The history.
     pub imported: Imported,
@@ -133,10 +129,8 @@ pub struct ParsedHistory {
     /// value is used.
     pub completed_otherwise: usize,
     /// Number of reads that returned nil, which fits any state.
-    #[doc(hidden)]
     pub unchecked_reads: usize,
     /// What other readings of the file give.
-    #[doc(hidden)]
     pub alternatives: Alternatives,
     further_remarks: Vec<Remark>,
 }
@@ -148,7 +142,6 @@ pub fn find(text: &str) -> Result<ParsedHistory, BadHistory> {
 }
 
 /// Like `find`, with the user's choices. Applying the initial value is left to the caller.
-#[doc(hidden)]
 pub fn find_with(text: &str, reading: &Reading) -> Result<ParsedHistory, BadHistory> {
     let found = parsed(text, reading)?;
     let is_blank = || text.trim_start_matches('\u{feff}').trim().is_empty();

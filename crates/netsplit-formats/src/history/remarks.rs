@@ -111,7 +111,6 @@ impl ParsedHistory {
     }
 
     /// The remark about reads of nil, which matters only to a check.
-    #[doc(hidden)]
     pub fn remark_on_nil(&self) -> Option<String> {
         let count = self.unchecked_reads;
         (count > 0).then(|| say!("{count, plural, one {# read returned nil and was} other {# reads returned nil and were}} not checked: as in Knossos, nil is an unknown result.", count))

@@ -16,7 +16,6 @@ const NOTE: usize = 200;
 
 /// The parts omitted from a diagram.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct LeftOut {
     /// Number of omitted stretches that contain only routine events.
     pub quiet_stretches: usize,

@@ -31,7 +31,6 @@ pub const CHARACTERS: usize = 50_000;
 
 /// A diagram that fits Mermaid's size limit.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Diagram {
     /// The Mermaid source.
     pub text: String,
@@ -45,7 +44,6 @@ pub fn draw(run: &dyn Run, tell: Tell) -> Result<Diagram, Stopped> {
 }
 
 /// The same with the names and the values that the author of a sequence has written.
-#[doc(hidden)]
 pub fn draw_with_names(run: &dyn Run, tell: Tell) -> Result<Diagram, Stopped> {
     plainly(run.names().cloned(), || drawn(run, tell, run.names()))
 }

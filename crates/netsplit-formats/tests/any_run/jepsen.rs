@@ -13,7 +13,7 @@ use netsplit_scenarios::registry::judge;
 use netsplit_sim::run::Run;
 
 /// Returns the number of operations that were compared.
-pub fn check(name: &str, record: &RunRecord, run: &dyn Run) -> usize {
+pub(crate) fn check(name: &str, record: &RunRecord, run: &dyn Run) -> usize {
     // A map's history has no verdict.
     if record.scenario.has_map() {
         return 0;
@@ -34,26 +34,26 @@ pub fn check(name: &str, record: &RunRecord, run: &dyn Run) -> usize {
     history.operations().len()
 }
 
-pub fn exported(told: &ExportHistory<'_>) -> String {
+pub(crate) fn exported(told: &ExportHistory<'_>) -> String {
     let mut out = Vec::new();
     jepsen::write(told, &mut out).expect("memory takes a history");
     String::from_utf8(out).expect("EDN is UTF-8")
 }
 
-pub fn read_back(told: &ExportHistory<'_>) -> Imported {
+pub(crate) fn read_back(told: &ExportHistory<'_>) -> Imported {
     let text = exported(told);
     read(&text).unwrap_or_else(|bad| panic!("{bad} in\n{text}"))
 }
 
 /// Reads an export as Knossos does: nil is a register's initial value, a read of nil matches any value, and
 /// `:absent` is an ordinary value, here one that is never written. Knossos ignores the `:absent` field.
-pub fn read_by_knossos(told: &ExportHistory<'_>) -> Imported {
+pub(crate) fn read_by_knossos(told: &ExportHistory<'_>) -> Imported {
     let text = exported(told).replace(", :absent true", "").replace(":absent", "-987654321");
     read(&text).unwrap_or_else(|bad| panic!("{bad} in\n{text}"))
 }
 
 /// The operations of each process, in order, with the names of their keys.
-pub fn by_process(history: &History, names: &Names) -> BTreeMap<String, Vec<(String, Operation)>> {
+pub(crate) fn by_process(history: &History, names: &Names) -> BTreeMap<String, Vec<(String, Operation)>> {
     let mut all: BTreeMap<String, Vec<(String, Operation)>> = BTreeMap::new();
     let keys = names.keys.len();
     for operation in history.operations() {

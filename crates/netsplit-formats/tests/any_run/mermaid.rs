@@ -7,7 +7,7 @@ use netsplit_sim::run::Run;
 use super::tell;
 
 /// Returns what the diagram leaves out.
-pub fn check(name: &str, run: &dyn Run) -> LeftOut {
+pub(crate) fn check(name: &str, run: &dyn Run) -> LeftOut {
     let Diagram { text, left_out, .. } = mermaid::draw(run, tell).expect("it has just run");
     assert_eq!(refused(&text), None, "{name}");
     let length = text.encode_utf16().count();
@@ -21,7 +21,7 @@ pub fn check(name: &str, run: &dyn Run) -> LeftOut {
 }
 
 /// Why Mermaid's grammar would reject the diagram; `None` if it would not.
-pub fn refused(diagram: &str) -> Option<String> {
+pub(crate) fn refused(diagram: &str) -> Option<String> {
     let mut lines = diagram.lines();
     if lines.next() != Some("sequenceDiagram") {
         return Some("it does not begin as a sequence diagram".to_owned());

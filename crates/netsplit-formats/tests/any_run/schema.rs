@@ -9,7 +9,7 @@ static SCHEMA: LazyLock<Value> = LazyLock::new(|| {
 });
 
 /// Validates a trace line and returns the error, if any.
-pub fn wrong(line: &Value) -> Option<String> {
+pub(crate) fn wrong(line: &Value) -> Option<String> {
     problem(&SCHEMA, &SCHEMA, line)
 }
 

@@ -9,13 +9,13 @@ use serde_json::Value;
 use super::{tell, text};
 
 /// One logged event: its text, its host, and its clock.
-pub struct Logged {
+pub(crate) struct Logged {
     pub text: String,
     pub host: String,
     pub clock: BTreeMap<String, u64>,
 }
 
-pub fn check(name: &str, run: &dyn Run) {
+pub(crate) fn check(name: &str, run: &dyn Run) {
     let log = log_of(run);
     assert_eq!(log.len() as u64, run.step().0, "{name}");
     assert!(
@@ -25,7 +25,7 @@ pub fn check(name: &str, run: &dyn Run) {
     assert_eq!(refused(&log), None, "{name}");
 }
 
-pub fn log_of(run: &dyn Run) -> Vec<Logged> {
+pub(crate) fn log_of(run: &dyn Run) -> Vec<Logged> {
     let text = text(|out| shiviz::write(run, tell, out).expect("memory takes a log"));
     let mut lines = text.lines();
     assert_eq!(lines.next(), Some(r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})"), "the parser comes first");
@@ -43,7 +43,7 @@ fn logged(pair: &[&str]) -> Logged {
 }
 
 /// Why ShiViz would reject the log; `None` if it would not.
-pub fn refused(log: &[Logged]) -> Option<String> {
+pub(crate) fn refused(log: &[Logged]) -> Option<String> {
     let mut events: BTreeMap<&str, BTreeSet<u64>> = BTreeMap::new();
     for event in log {
         let Some(own) = event.clock.get(&event.host) else {

@@ -11,7 +11,7 @@ use serde_json::Value;
 use super::schema::wrong;
 use super::{tell, text};
 
-pub fn check(name: &str, record: &RunRecord, run: &dyn Run) {
+pub(super) fn check(name: &str, record: &RunRecord, run: &dyn Run) {
     let text = text(|out| trace::write(record, run, tell, out).expect("memory takes a trace"));
     assert_eq!(text.lines().count() as u64, run.step().0 + 1, "{name}: a line an event, after the run");
     let mut sent = BTreeSet::new();

@@ -80,7 +80,6 @@ const PASSES: &[fn(&mut Draft)] = &[
 
 /// A map that was read from a flowchart.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Imported {
     /// The map, which has passed [`Map::check`].
     pub map: Map,

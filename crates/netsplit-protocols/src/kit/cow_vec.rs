@@ -15,7 +15,7 @@ type Block<T> = Rc<Vec<Chunk<T>>>;
 /// A vector that grows and shrinks at its end. A clone costs three reference count increments regardless of
 /// length, which keeps keyframes small in runs with long logs.
 #[derive(Clone, Debug)]
-pub struct CowVec<T> {
+pub(crate) struct CowVec<T> {
     /// Full blocks of full chunks.
     blocks: Rc<Vec<Block<T>>>,
     /// The remaining full chunks, too few for a block.
@@ -34,7 +34,7 @@ impl<T> Default for CowVec<T> {
 
 impl<T: Clone> CowVec<T> {
     /// Returns the number of items.
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.full + self.last.len()
     }
 
@@ -49,7 +49,7 @@ impl<T: Clone> CowVec<T> {
     }
 
     /// The item at `position`, from zero.
-    pub fn get(&self, position: usize) -> Option<&T> {
+    pub(crate) fn get(&self, position: usize) -> Option<&T> {
         match position.checked_sub(self.full) {
             Some(position) => self.last.get(position),
             None => self.chunk(position / CHUNK)?.get(position % CHUNK),
@@ -57,12 +57,12 @@ impl<T: Clone> CowVec<T> {
     }
 
     /// The last item.
-    pub fn last(&self) -> Option<&T> {
+    pub(crate) fn last(&self) -> Option<&T> {
         self.last.last().or_else(|| self.chunk(self.full_chunks().checked_sub(1)?)?.last())
     }
 
     /// Appends an item.
-    pub fn push(&mut self, item: T) {
+    pub(crate) fn push(&mut self, item: T) {
         Rc::make_mut(&mut self.last).push(item);
         if self.last.len() < CHUNK {
             return;
@@ -78,7 +78,7 @@ impl<T: Clone> CowVec<T> {
     }
 
     /// Keeps the first `len` items.
-    pub fn truncate(&mut self, len: usize) {
+    pub(crate) fn truncate(&mut self, len: usize) {
         if len >= self.len() {
             return;
         }
@@ -96,7 +96,7 @@ impl<T: Clone> CowVec<T> {
     }
 
     /// Removes at most the first `count` items, in whole blocks so that none is copied. Returns how many.
-    pub fn drop_front(&mut self, count: usize) -> usize {
+    pub(crate) fn drop_front(&mut self, count: usize) -> usize {
         let blocks = (count / CHUNK / CHUNK).min(self.blocks.len());
         if blocks > 0 {
             Rc::make_mut(&mut self.blocks).drain(..blocks);
@@ -108,7 +108,7 @@ impl<T: Clone> CowVec<T> {
 
     /// Shares storage with `other` wherever the contents are equal. Two items that are the `same` must be
     /// preceded by the same items, as is true of running hashes.
-    pub fn share_with(&mut self, other: &Self, same: impl Fn(&T, &T) -> bool) {
+    pub(crate) fn share_with(&mut self, other: &Self, same: impl Fn(&T, &T) -> bool) {
         let same_chunk = |ours: &Chunk<T>, theirs: &Chunk<T>| {
             !Rc::ptr_eq(ours, theirs) && ours.last().zip(theirs.last()).is_some_and(|(a, b)| same(a, b))
         };

@@ -97,14 +97,14 @@ counts!(u8, u16, u32, u64);
 macro_rules! params {
     (
         $(#[$attribute:meta])*
-        pub struct $config:ident($settings:ident, $topology:ident) {
+        $visibility:vis struct $config:ident($settings:ident, $topology:ident) {
             $($(#[$comment:meta])* $field:ident: $kind:ty = $value:expr,)*
         }
         $($name:ident $(: $type:ty)? = $param:expr, $meaning:literal;)*
     ) => {
         $(#[$attribute])*
         #[derive(Clone, Debug, PartialEq, Eq)]
-        pub struct $config {
+        $visibility struct $config {
             $($(#[$comment])* pub $field: $kind,)*
             $($(#[doc = $meaning] pub $name: $type,)?)*
         }

@@ -82,12 +82,12 @@ impl Config {
     }
 
     /// Number of servers that must accept a value for it to be chosen.
-    pub fn phase_2_quorum(&self) -> u32 {
+    pub(crate) fn phase_2_quorum(&self) -> u32 {
         if self.accept_quorum == 0 { quorum::majority(self.servers.into()) } else { self.accept_quorum }
     }
 
     /// Number of promises that a proposer needs: enough to intersect every phase 2 quorum.
-    pub fn phase_1_quorum(&self) -> u32 {
+    pub(crate) fn phase_1_quorum(&self) -> u32 {
         let meeting = u32::from(self.servers) + 1 - self.phase_2_quorum();
         let enough = match self.accept_quorum {
             _ if self.flaws.quorums_need_not_meet => meeting - 1,

@@ -11,7 +11,7 @@ use super::state_machine::Request;
 use crate::kit::cow_vec::CowVec;
 
 /// The content of an entry: a client request, or `None` for a no-op with which a leader filled a gap (§3).
-pub type Command = Option<Request>;
+pub(super) type Command = Option<Request>;
 
 /// A value with the ballot in which it is proposed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Footprint)]

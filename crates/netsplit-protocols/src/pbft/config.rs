@@ -83,12 +83,12 @@ impl Config {
     }
 
     /// f: the maximum number of servers that may lie. It is one for four servers and two for seven.
-    pub fn most_liars(&self) -> u32 {
+    pub(crate) fn most_liars(&self) -> u32 {
         (u32::from(self.servers) - 1) / 3
     }
 
     /// f + 1: this many servers include at least one honest server.
-    pub fn weak_quorum(&self) -> u32 {
+    pub(crate) fn weak_quorum(&self) -> u32 {
         self.most_liars() + 1
     }
 
@@ -102,17 +102,17 @@ impl Config {
     }
 
     /// Number of matching replies that a client needs (§4.1).
-    pub fn equal_replies(&self) -> u32 {
+    pub(crate) fn equal_replies(&self) -> u32 {
         if self.flaws.first_reply { 1 } else { self.weak_quorum() }
     }
 
     /// Returns whether servers take a checkpoint after this sequence number (§4.3).
-    pub fn is_checkpoint(&self, number: SequenceNumber) -> bool {
+    pub(crate) fn is_checkpoint(&self, number: SequenceNumber) -> bool {
         number.0.is_multiple_of(u64::from(self.checkpoint_interval))
     }
 
     /// The high watermark: the highest usable sequence number, given this stable checkpoint (§4.3).
-    pub fn high_watermark(&self, checkpoint: SequenceNumber) -> SequenceNumber {
+    pub(crate) fn high_watermark(&self, checkpoint: SequenceNumber) -> SequenceNumber {
         SequenceNumber(checkpoint.0 + 2 * u64::from(self.checkpoint_interval))
     }
 }

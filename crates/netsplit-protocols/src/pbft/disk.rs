@@ -91,30 +91,30 @@ impl Disk {
     }
 
     /// Returns whether the server is active in its view, rather than waiting for the view to start.
-    pub fn is_in_view(&self) -> bool {
+    pub(crate) fn is_in_view(&self) -> bool {
         self.new_view.view == self.view
     }
 
     /// The highest sequence number assigned to a request.
-    pub fn last_number(&self) -> SequenceNumber {
+    pub(crate) fn last_number(&self) -> SequenceNumber {
         let is_taken = |entry: &Entry| entry.accepted.is_some() || entry.committed.is_some();
         let taken = self.log.iter().rev().find(|(_, entry)| is_taken(entry));
         taken.map_or(self.checkpoint.number(), |(number, _)| *number)
     }
 
     /// Returns whether the request has a sequence number in this view.
-    pub fn has_number(&self, request: &Request) -> bool {
+    pub(crate) fn has_number(&self, request: &Request) -> bool {
         let accepted = self.log.values().filter_map(|entry| entry.accepted);
         accepted.map(|proposal| proposal.request).any(|accepted| accepted == Some(*request))
     }
 
     /// The commit certificates after a sequence number.
-    pub fn committed_after(&self, number: SequenceNumber) -> impl Iterator<Item = Certificate> {
+    pub(crate) fn committed_after(&self, number: SequenceNumber) -> impl Iterator<Item = Certificate> {
         self.log.range(number.next()..).filter_map(|(_, entry)| entry.committed)
     }
 
     /// The VIEW-CHANGE message with which the server requests its view.
-    pub fn view_change(&self) -> ViewChange {
+    pub(crate) fn view_change(&self) -> ViewChange {
         let prepared = self.log.values().filter_map(|entry| entry.prepared).collect();
         ViewChange { view: self.view, checkpoint: self.checkpoint.clone(), prepared }
     }

@@ -34,7 +34,7 @@ pub struct NewView {
 
 impl ViewChange {
     /// Returns whether every claim in the message is signed by a quorum.
-    pub fn is_proven(&self, quorum: u32) -> bool {
+    pub(crate) fn is_proven(&self, quorum: u32) -> bool {
         let proves = |certificate: &Certificate| {
             certificate.proposal.view < self.view && certificate.signers.count() >= quorum
         };
@@ -46,7 +46,7 @@ impl NewView {
     /// §4.4: each sequence number up to the last prepared one gets the request prepared for it in the latest
     /// view, or the null request if there is none. Every server computes the same result from the same view
     /// changes.
-    pub fn following_from(view: View, view_changes: Rc<[(NodeId, ViewChange)]>) -> Self {
+    pub(crate) fn following_from(view: View, view_changes: Rc<[(NodeId, ViewChange)]>) -> Self {
         let prepared = || view_changes.iter().flat_map(|(_, change)| change.prepared.iter());
         let propose = |number| {
             let told = prepared().filter(|certificate| certificate.proposal.number == number);
@@ -61,7 +61,7 @@ impl NewView {
     }
 
     /// Returns whether a quorum requested the view and the proposals follow from its VIEW-CHANGE messages.
-    pub fn is_proven(&self, quorum: u32) -> bool {
+    pub(crate) fn is_proven(&self, quorum: u32) -> bool {
         let askers: ServerSet = self.view_changes.iter().map(|(server, _)| *server).collect();
         askers.count() >= quorum
             && self.view_changes.iter().all(|(_, change)| change.view == self.view)

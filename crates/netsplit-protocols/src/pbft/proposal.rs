@@ -57,7 +57,7 @@ impl Checkpoint {
     }
 
     /// Returns whether a quorum has signed the checkpoint. The initial state needs no proof.
-    pub fn is_stable(&self, quorum: u32) -> bool {
+    pub(crate) fn is_stable(&self, quorum: u32) -> bool {
         self.number() == SequenceNumber::default() || self.signers.count() >= quorum
     }
 }

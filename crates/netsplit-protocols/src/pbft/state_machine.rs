@@ -38,7 +38,7 @@ pub enum Answer {
 
 impl StateMachine {
     /// The last executed sequence number.
-    pub fn last_executed(&self) -> SequenceNumber {
+    pub(crate) fn last_executed(&self) -> SequenceNumber {
         self.last_executed
     }
 
@@ -58,13 +58,13 @@ impl StateMachine {
     }
 
     /// Returns whether this request, or a later one from the same client, was executed.
-    pub fn has_executed(&self, request: &Request) -> bool {
+    pub(crate) fn has_executed(&self, request: &Request) -> bool {
         let last = self.content.answers.get(&request.client);
         last.is_some_and(|(timestamp, _)| *timestamp >= request.timestamp)
     }
 
     /// The response to a request, if it is the last one executed for its client.
-    pub fn answer_to(&self, request: &Request) -> Option<Answer> {
+    pub(crate) fn answer_to(&self, request: &Request) -> Option<Answer> {
         let (timestamp, answer) = self.content.answers.get(&request.client)?;
         (*timestamp == request.timestamp).then_some(*answer)
     }

@@ -49,7 +49,6 @@ mod handoff;
 mod hints;
 mod job;
 mod jobs;
-#[doc(hidden)]
 pub mod level;
 mod membership;
 mod merkle;

@@ -94,14 +94,14 @@ pub(super) fn noted(object: &Object) -> u64 {
 }
 
 /// The values of all siblings, in ascending order.
-pub fn numbers(object: &Object) -> Vec<i64> {
+pub(super) fn numbers(object: &Object) -> Vec<i64> {
     let mut numbers: Vec<i64> = live(object).iter().map(|version| version.value.number).collect();
     tiny_sort::stable::sort(&mut numbers);
     numbers
 }
 
 /// The outcome for a client that reads this object.
-pub fn outcome(object: &Object) -> Outcome {
+pub(super) fn outcome(object: &Object) -> Outcome {
     match live(object) {
         [] => Outcome::Ok(Value::Absent),
         [only] => Outcome::Ok(Value::Number(only.value.number)),

@@ -74,7 +74,7 @@ impl Ring {
 
     /// §4.3: the distinct servers in the order in which they are contacted for a key: clockwise from the key,
     /// skipping positions of servers that are already listed.
-    pub fn preference_list(&self, key: u32) -> impl Iterator<Item = NodeId> {
+    pub(crate) fn preference_list(&self, key: u32) -> impl Iterator<Item = NodeId> {
         let first = self.tokens.partition_point(|token| token.at < Position::of_key(key));
         let (before, after) = self.tokens.split_at(first);
         let mut seen = ServerSet::default();

@@ -149,7 +149,7 @@ impl Config {
 
     /// Whether servers ignore RequestVote while they are hearing from a leader (§6). Leases are unsafe
     /// without this rule: a majority could elect another leader during the lease.
-    pub fn disregards_request_vote(&self) -> bool {
+    pub(crate) fn disregards_request_vote(&self) -> bool {
         self.disregard_request_vote || self.read_mode == ReadMode::Lease
     }
 

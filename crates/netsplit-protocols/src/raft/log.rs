@@ -60,7 +60,7 @@ impl Log {
     }
 
     /// The hash of the log up to and including its last entry.
-    pub fn last_hash(&self) -> Digest {
+    pub(crate) fn last_hash(&self) -> Digest {
         self.entries.last().map_or(self.base_hash, |stored| stored.hash)
     }
 
@@ -71,13 +71,13 @@ impl Log {
     }
 
     /// The term of the entry at `index`; `None` before the first and beyond the last.
-    pub fn term_at(&self, index: LogIndex) -> Option<Term> {
+    pub(crate) fn term_at(&self, index: LogIndex) -> Option<Term> {
         let at_base = || (index == self.base() && index > LogIndex::NONE).then_some(self.base_term);
         self.stored(index).map(|stored| stored.entry.term).or_else(at_base)
     }
 
     /// The hash of everything up to and including `index`; `None` outside the log.
-    pub fn hash_at(&self, index: LogIndex) -> Option<Digest> {
+    pub(crate) fn hash_at(&self, index: LogIndex) -> Option<Digest> {
         if index == self.base() {
             return Some(self.base_hash);
         }
@@ -105,7 +105,7 @@ impl Log {
     }
 
     /// The first index whose term is at least `term`; one beyond the last if there is none.
-    pub fn first_index_since(&self, term: Term) -> LogIndex {
+    pub(crate) fn first_index_since(&self, term: Term) -> LogIndex {
         let (mut low, mut high) = (self.base().next(), self.last_index().next());
         while low < high {
             let middle = LogIndex(low.0.midpoint(high.0));
@@ -118,7 +118,7 @@ impl Log {
     }
 
     /// The last index with exactly this term.
-    pub fn last_index_of(&self, term: Term) -> Option<LogIndex> {
+    pub(crate) fn last_index_of(&self, term: Term) -> Option<LogIndex> {
         let index = self.first_index_since(term.next()).previous();
         (self.term_at(index) == Some(term)).then_some(index)
     }
@@ -143,7 +143,7 @@ impl Log {
     }
 
     /// Deletes the entry at `index` and all that follow it.
-    pub fn truncate_from(&mut self, index: LogIndex) {
+    pub(crate) fn truncate_from(&mut self, index: LogIndex) {
         assert!(index > LogIndex::NONE, "the log has no entry at index 0");
         self.entries.truncate_after(index.previous());
         Rc::make_mut(&mut self.configurations).retain(|(at, _)| *at < index);

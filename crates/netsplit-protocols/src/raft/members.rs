@@ -12,7 +12,7 @@ use super::quorum::{self, ServerSet};
 
 /// The servers of a configuration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Encode, Footprint)]
-pub struct Members {
+pub(super) struct Members {
     /// C_new. Never empty.
     pub(super) voters: ServerSet,
     /// C_old in a joint configuration, and otherwise empty.

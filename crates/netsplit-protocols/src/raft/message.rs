@@ -100,7 +100,7 @@ pub struct AppendEntries {
 
 impl AppendEntries {
     /// The index of the last *new* entry. After this message, the follower's log is known to match up to here.
-    pub fn last_new_index(&self) -> LogIndex {
+    pub(crate) fn last_new_index(&self) -> LogIndex {
         self.prev_log_index.plus(self.entries.len())
     }
 }

@@ -92,7 +92,6 @@ mod server;
 mod snapshot;
 mod state_machine;
 mod suffix;
-#[doc(hidden)]
 pub mod tables;
 #[cfg(test)]
 mod tests;

@@ -55,7 +55,7 @@ pub enum Recall {
 
 impl StateMachine {
     /// Index of the last entry applied.
-    pub fn last_applied(&self) -> LogIndex {
+    pub(crate) fn last_applied(&self) -> LogIndex {
         self.last_applied
     }
 

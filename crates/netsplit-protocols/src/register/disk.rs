@@ -50,7 +50,7 @@ impl Disk {
     }
 
     /// Whether this update, or a later one from the same client, was already accepted.
-    pub fn has_taken(&self, id: OpId) -> bool {
+    pub(crate) fn has_taken(&self, id: OpId) -> bool {
         self.taken.get(&id.client).is_some_and(|latest| *latest >= id.serial)
     }
 

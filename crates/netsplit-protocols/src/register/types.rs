@@ -54,7 +54,7 @@ impl View {
     }
 
     /// The next view of which this server is primary.
-    pub fn next_of(self, server: NodeId, servers: u16) -> Self {
+    pub(crate) fn next_of(self, server: NodeId, servers: u16) -> Self {
         Self(self.0 + u32::from(self.steps_to(server, servers)))
     }
 

@@ -36,12 +36,10 @@ use netsplit_sim::protocol;
 use crate::kit::prelude::*;
 
 pub use netsplit_script::classics::that_answer;
-#[doc(hidden)]
 pub use netsplit_script::classics::{EARLIER as EARLIER_CLASSICS, LAZY as LAZY_CLASSICS, part_of};
 pub use netsplit_script::lines;
 pub use netsplit_script::mistake::place_in;
 pub use netsplit_script::text::title_of;
-#[doc(hidden)]
 pub use netsplit_script::work;
 pub use server::Machine;
 pub use shown::{error_in, mistake_in};
@@ -66,25 +64,21 @@ pub fn warnings_of(code: &str) -> Vec<String> {
 }
 
 /// The items of a list that a script defines as a constant. Any other value is a single item.
-#[doc(hidden)]
 pub fn constant_of(code: &str, name: &str) -> Option<Vec<String>> {
     known::understand(&text_of(code)).ok()?.0.constant(name)
 }
 
 /// The lines of the statements in each function that a script's handlers can reach.
-#[doc(hidden)]
 pub fn statements_of(code: &str) -> BTreeMap<String, BTreeSet<usize>> {
     known::understand(&text_of(code)).map(|(script, _)| script.statements()).unwrap_or_default()
 }
 
 /// Whether a script reads `now`.
-#[doc(hidden)]
 pub fn reads_clock(code: &str) -> bool {
     known::understand(&text_of(code)).is_ok_and(|(script, _)| script.reads_clock())
 }
 
 /// The latest revision of the classic that has this name, in any revision or without one.
-#[doc(hidden)]
 pub fn latest_of(name: &str) -> Option<String> {
     let stem = |name: &str| name.split('@').next().unwrap_or_default().to_ascii_lowercase();
     let latest = classics::latest().find(|own| stem(own) == stem(name))?;

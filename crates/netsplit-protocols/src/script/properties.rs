@@ -20,7 +20,7 @@ use crate::kit::prelude::*;
 
 /// Checks the states of all servers.
 #[derive(Clone, Debug, Footprint)]
-pub struct ScriptProperties {
+pub(super) struct ScriptProperties {
     findings: Findings,
     /// The progress of each of the script's properties.
     checks: Vec<Check>,

@@ -29,7 +29,7 @@ use crate::kit::findings::Findings;
 const REPLACED: usize = 64;
 
 #[derive(Clone, Debug, Default, Footprint)]
-pub struct ServiceProperties {
+pub(super) struct ServiceProperties {
     /// By part, the orders that it has charged for.
     charged: Vec<OrderSet>,
     /// By part, the positions of the unfinished jobs that a broker with replicas has acknowledged.

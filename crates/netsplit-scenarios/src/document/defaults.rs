@@ -4,22 +4,22 @@ use serde_json::{Map, Value};
 
 /// The frozen defaults of schema 1, which are only added to and never changed. A field omitted from a link
 /// has the value given here, even if the usual value changes later.
-pub const DEFAULTS: &str = include_str!("../../defaults/1.json");
+pub(crate) const DEFAULTS: &str = include_str!("../../defaults/1.json");
 
 /// Fields by name.
 type Record = Map<String, Value>;
 
 /// The frozen defaults, parsed.
-pub struct Defaults(Value);
+pub(crate) struct Defaults(Value);
 
 impl Defaults {
     /// The defaults of schema 1.
-    pub fn frozen() -> Self {
+    pub(crate) fn frozen() -> Self {
         Self(serde_json::from_str(DEFAULTS).expect("the frozen defaults are valid JSON (checked by a test)"))
     }
 
     /// Removes the fields of a document that equal their defaults.
-    pub fn slim(&self, document: &mut Value) {
+    pub(crate) fn slim(&self, document: &mut Value) {
         self.change_elements(document, slim_record);
         let params = self.params_of(document);
         if let Some(record) = document.as_object_mut() {
@@ -33,7 +33,7 @@ impl Defaults {
     }
 
     /// Fills in the fields that a document omits.
-    pub fn fill(&self, document: &mut Value) {
+    pub(crate) fn fill(&self, document: &mut Value) {
         if let Some(record) = document.as_object_mut() {
             fill_record(record, self.record("document"));
         }

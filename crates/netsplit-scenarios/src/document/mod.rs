@@ -7,7 +7,6 @@ pub(crate) mod defaults;
 pub mod error;
 pub mod expectation;
 mod extension;
-#[doc(hidden)]
 pub mod json;
 pub mod limits;
 pub mod run_record;

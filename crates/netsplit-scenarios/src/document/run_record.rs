@@ -71,14 +71,12 @@ impl RunRecord {
     }
 
     /// Drops the expectations and the moments. They describe one run, so every change to that run calls this.
-    #[doc(hidden)]
     pub fn forget_claims(&mut self) {
         self.expect.clear();
         self.scenario.forget_moments();
     }
 
     /// A copy that is about to be changed; see [`forget_claims`](Self::forget_claims).
-    #[doc(hidden)]
     pub fn without_claims(&self) -> Self {
         let mut copy = self.clone();
         copy.forget_claims();

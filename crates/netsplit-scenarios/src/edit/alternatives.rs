@@ -115,7 +115,6 @@ impl Alternative {
 }
 
 /// The scenarios of the gallery that show a failure, each with one that cures it.
-#[doc(hidden)]
 pub fn failures_and_cures() -> impl Iterator<Item = (&'static GalleryItem, &'static GalleryItem)> {
     let pairs = include_str!("../../gallery/cures.txt").lines().filter_map(|line| line.split_once(" = "));
     pairs.filter_map(|(failure, cure)| gallery::find(failure).zip(gallery::find(cure)))

@@ -22,7 +22,6 @@ use crate::open::open;
 use crate::registry;
 use crate::registry::source::reader;
 
-#[doc(hidden)]
 pub use crate::registry::source::is_unedited_classic;
 pub use crate::registry::source::{param, text};
 
@@ -108,38 +107,32 @@ pub fn warnings(scenario: &Scenario) -> Vec<String> {
 }
 
 /// The lines of the statements in each function that the handlers of the scenario's script can reach.
-#[doc(hidden)]
 pub fn statements(scenario: &Scenario) -> BTreeMap<String, BTreeSet<usize>> {
     reader(scenario).map_or_else(BTreeMap::new, |(texts, text)| (texts.statements_of)(&text))
 }
 
 /// Does the work, and adds the lines that the handlers of any script execute meanwhile.
-#[doc(hidden)]
 pub fn trace<T>(lines: &mut BTreeSet<usize>, work: impl FnOnce() -> T) -> T {
     script::lines::trace(lines, work)
 }
 
 /// The units of work that the handlers of all scripts have done on this thread.
-#[doc(hidden)]
 pub fn work_done() -> u64 {
     script::work::done()
 }
 
 /// Whether the protocol of a run is a script.
-#[doc(hidden)]
 pub fn is_script(run: &dyn Run) -> bool {
     run.about().name == script::NAME
 }
 
 /// The story of a script's violated property quotes fields and messages, so its notes name values as those do.
-#[doc(hidden)]
 pub fn sentence_in_story(run: &dyn Run, note: &Note) -> String {
     let quotes_script = is_script(run) && !run.violations().is_empty();
     if quotes_script { run.about().sentence_with_numbers(note) } else { run.about().sentence(note) }
 }
 
 /// The nodes that a note is about. A script may also name them in a text of its own.
-#[doc(hidden)]
 pub fn nodes_of(run: &dyn Run, note: &Note) -> Vec<NodeId> {
     let typed = run.about().node_arguments(note.rule).into_iter();
     let in_texts = run.about().text_arguments(note).flat_map(|text| conventions::nodes_in(&text));
@@ -147,7 +140,6 @@ pub fn nodes_of(run: &dyn Run, note: &Note) -> Vec<NodeId> {
 }
 
 /// Whether a note is a line that a script has printed.
-#[doc(hidden)]
 pub fn is_printed(run: &dyn Run, note: &Note) -> bool {
     is_script(run) && note.rule == script::PRINT_RULE
 }
@@ -171,7 +163,6 @@ pub fn set_apart(text: &str, other: &str) -> Option<String> {
 }
 
 /// The functions of a script that have a line which the other script lacks, in order.
-#[doc(hidden)]
 pub fn changed_functions<'a>(text: &'a str, other: &'a str) -> Vec<&'a str> {
     let own: BTreeSet<&str> = own_lines(text, other).collect();
     let mut function = None;

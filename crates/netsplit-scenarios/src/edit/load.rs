@@ -15,7 +15,7 @@ const KEYS: u32 = 100;
 
 impl RunRecord {
     /// Lets a client stand for these users, in place of its workload or its earlier users.
-    pub fn set_users(&mut self, users: Users) {
+    pub(crate) fn set_users(&mut self, users: Users) {
         let Some(client) = self.scenario.clients.get_mut(usize::from(users.client.index())) else { return };
         client.workload = Workload::Script(Vec::new());
         self.change_extension(|extension| {

@@ -90,7 +90,6 @@ impl RunRecord {
     }
 
     /// Adds servers that start outside the cluster, for a protocol that has the parameter `members`.
-    #[doc(hidden)]
     pub fn add_spares(&mut self, count: u16) {
         let servers = self.scenario.nodes;
         if let Some(ParamValue::Number(members)) = self.scenario.params.get_mut("members") {

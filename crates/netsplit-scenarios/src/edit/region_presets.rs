@@ -18,7 +18,6 @@ const NAMES: [&str; REGIONS] = ["Frankfurt", "Virginia", "Oregon", "Tokyo", "Syd
 
 /// A preset of three regions.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Preset {
     /// Its name on the command line.
     pub name: &'static str,

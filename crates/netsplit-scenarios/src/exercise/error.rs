@@ -9,7 +9,6 @@ use crate::document::error::{LinkError, OpenError};
 
 /// Why an exercise cannot be made or read, or a solution is refused.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum ExerciseError {
     /// The link is damaged.
     #[error(transparent)]

@@ -17,14 +17,12 @@
 mod authoring;
 mod document;
 mod error;
-#[doc(hidden)]
 pub mod further;
 mod interference;
 mod outline;
 mod seed;
 pub mod shipped;
 mod tokens;
-#[doc(hidden)]
 pub mod weaknesses;
 
 use netsplit_sim::describe::ParamValue;
@@ -94,25 +92,21 @@ impl Exercise {
     }
 
     /// The other sizes of cluster on which it must hold.
-    #[doc(hidden)]
     pub fn sizes(&self) -> &[Size] {
         &self.sizes
     }
 
     /// The exhaustive searches that must find nothing.
-    #[doc(hidden)]
     pub fn exhaustive(&self) -> &[Schedules] {
         &self.exhaustive
     }
 
     /// Whether the checks answer the clients, and not the student's code.
-    #[doc(hidden)]
     pub fn answers_requests(&self) -> bool {
         Outline::of(&self.checks).is_ok_and(|checks| checks.defines("on_request"))
     }
 
     /// The warnings about the constants of its checks. Others would be about what the skeleton leaves out.
-    #[doc(hidden)]
     pub fn warnings(&self) -> Vec<String> {
         let program = self.program(&self.skeleton);
         let line_of = |warning: &str| program.lines().nth(code::place_in(warning)?.0.checked_sub(1)?);
@@ -201,7 +195,6 @@ fn has_checks(scenario: &Scenario) -> bool {
 }
 
 /// The time that an exercise's checks allow after the last fault, and the earliest moment from which it counts.
-#[doc(hidden)]
 pub fn deadline(scenario: &Scenario) -> Option<(SimDuration, SimTime)> {
     let millis = |name| source::constant(scenario, name)?.first()?.parse::<u32>().ok().map(u64::from);
     let [within, from] = outline::DEADLINE.map(millis);

@@ -4,7 +4,6 @@
 
 /// What a list says about an exercise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Listed {
     /// The name of its file, without the extension.
     pub name: &'static str,

@@ -20,7 +20,6 @@ use crate::open::open;
 pub(crate) use count::{count_faults, count_now, servers_showing};
 pub(crate) use now::duration;
 pub use now::missing_now;
-#[doc(hidden)]
 pub use references::{Scope, bad_reference};
 pub use shown::{field, log_labels};
 use standing::Standing;

@@ -28,7 +28,6 @@ pub const ALL_CHAPTERS: &[(&str, &[&str])] = &[
 pub const FOR_BEGINNERS: usize = 6;
 
 /// The scenarios whose pictures open the gallery, chosen across the subjects.
-#[doc(hidden)]
 pub const FEATURED: [&str; 12] = [
     "register/ap-last-writer-wins",
     "quorum-replication/stale-read",
@@ -57,7 +56,6 @@ pub fn card(path: &str) -> Option<&'static str> {
 }
 
 /// Whether the gallery's lists have this lesson or scenario. Its search finds the others too.
-#[doc(hidden)]
 pub fn is_listed(name: &str) -> bool {
     !unlisted().any(|path| path == name)
 }
@@ -75,7 +73,6 @@ fn families() -> impl Iterator<Item = &'static str> {
 }
 
 /// If a scenario has variants: the name that they share, and its place among them.
-#[doc(hidden)]
 pub fn family(path: &str) -> Option<(&'static str, usize)> {
     families().find_map(|line| Some((line, line.split(' ').position(|start| path.starts_with(start))?)))
 }

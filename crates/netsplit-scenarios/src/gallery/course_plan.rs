@@ -2,7 +2,6 @@
 
 /// One week of the course. Its texts are in English.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Week {
     /// The subject.
     pub title: &'static str,
@@ -14,7 +13,6 @@ pub struct Week {
 
 /// A lesson, scenario or exercise of a week.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Item {
     /// Which of the three it is. A lesson and an exercise may have the same name.
     pub kind: Kind,

@@ -38,7 +38,6 @@ pub struct RealSystem {
 
 impl RealSystem {
     /// The usual question about its sites, as a link has it.
-    #[doc(hidden)]
     pub const fn sites(self) -> &'static str {
         self.sites
     }
@@ -125,7 +124,6 @@ impl Lab {
 
     /// Replaces this lab's tuning, which suits only its own network and load, with the ordinary settings that the
     /// command line has too. Settings that the user has changed stay.
-    #[doc(hidden)]
     pub fn untune(self, record: &mut RunRecord) {
         fn reset<T: PartialEq>(own: &mut T, tuned: &T, ordinary: T) {
             if own == tuned {

@@ -1,16 +1,11 @@
 //! The gallery: the scenarios bundled with the page, which the build script collects from `gallery/`.
 
 pub mod course;
-#[doc(hidden)]
 pub mod course_plan;
-#[doc(hidden)]
 pub mod experiment;
-#[doc(hidden)]
 pub mod lab_control;
-#[doc(hidden)]
 pub mod labs;
 mod origin;
-#[doc(hidden)]
 pub mod ranking;
 pub mod search;
 #[cfg(test)]

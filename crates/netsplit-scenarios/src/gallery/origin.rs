@@ -6,13 +6,11 @@ use crate::document::Scenario;
 impl Scenario {
     /// The gallery scenario that this one is, or was made from. Stored documents and links keep no other trace of
     /// their origin than its title, which is unique in the gallery.
-    #[doc(hidden)]
     pub fn origin(&self) -> Option<&'static GalleryItem> {
         gallery().iter().find(|item| item.title == self.title)
     }
 
     /// Whether its origin has this path.
-    #[doc(hidden)]
     pub fn is_from(&self, path: &str) -> bool {
         self.origin().is_some_and(|item| item.path == path)
     }

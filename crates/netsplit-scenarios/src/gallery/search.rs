@@ -1,7 +1,7 @@
 //! Keyword search for scenarios and lessons, including common terms that their titles do not contain.
 
 /// The synonyms for the scenario or lesson with this name.
-pub fn also_called(name: &str) -> impl Iterator<Item = &'static str> {
+pub(crate) fn also_called(name: &str) -> impl Iterator<Item = &'static str> {
     let means = move |known: &str| known == name || (known.ends_with('/') && name.starts_with(known));
     called().filter(move |(_, names)| names.split(' ').any(means)).map(|(words, _)| words)
 }

@@ -2,15 +2,12 @@
 //! warning of what is doubtful in it.
 
 pub mod links_in_text;
-#[doc(hidden)]
 pub mod needs;
 
 pub use crate::encoding::text;
-#[doc(hidden)]
 pub use crate::warnings;
 
 /// Whether a file is meant as a sequence. A note that begins with “Raft” and has a link is not.
-#[doc(hidden)]
 pub fn is_sequence_file(name: &str, text: &str) -> bool {
     name.to_ascii_lowercase().ends_with(".netsplit")
         || crate::sequence::is_sequence(text) && links_in_text::first_link(text).is_none()

@@ -18,7 +18,6 @@ use crate::sequence::transcript::TRANSCRIBER;
 use crate::{gallery, lesson, registry};
 
 /// The protocol of a document that names none.
-#[doc(hidden)]
 pub const DEFAULT_PROTOCOL: &str = "raft";
 
 /// The lazily loaded part of each protocol, those of the classics, and the player of sequences.
@@ -34,13 +33,11 @@ pub fn parts() -> impl Iterator<Item = &'static dyn AnyPart> {
 }
 
 /// The part that holds the lessons in other languages than English.
-#[doc(hidden)]
 pub fn translations() -> &'static dyn AnyPart {
     &lesson::TRANSLATED
 }
 
 /// The parts for a teacher's own lessons: the parser, and our texts to copy.
-#[doc(hidden)]
 pub fn markdown() -> [&'static dyn AnyPart; 2] {
     [&lesson::own::MARKDOWN, &lesson::own::SOURCES]
 }
@@ -56,7 +53,6 @@ pub fn of_fragment(fragment: &Fragment) -> Result<(), Missing> {
 }
 
 /// The same for the second run alone, when a document is the first.
-#[doc(hidden)]
 pub fn of_second_run(fragment: &Fragment) -> Result<(), Missing> {
     loaded(|| fragment.versus.as_ref().and_then(protocol_of_source))
 }
@@ -75,20 +71,17 @@ pub fn of_lesson(name: &str) -> Result<(), Missing> {
 }
 
 /// Checks that any lesson can be read and run, a teacher's own too.
-#[doc(hidden)]
 pub fn of_any_lesson() -> Result<(), Missing> {
     lesson::own::MARKDOWN.get().and(all_protocols()).and(of_lesson(""))
 }
 
 /// Checks that the protocols of all steps of this lesson are loaded.
-#[doc(hidden)]
 pub fn of_steps(lesson: &lesson::Lesson) -> Result<(), Missing> {
     loaded(|| lesson.scenarios().flat_map(protocols_of_step))
 }
 
 /// The run that stands behind a link until that has opened, and remains if it does not: the gallery's first scenario,
 /// or else any that needs no further download.
-#[doc(hidden)]
 pub fn placeholder() -> Result<Fragment, Missing> {
     let named = |path: &str| Fragment {
         source: Source::Gallery { path: path.to_owned(), revision: None },
@@ -100,13 +93,11 @@ pub fn placeholder() -> Result<Fragment, Missing> {
 }
 
 /// The part of each protocol, by the protocol's name.
-#[doc(hidden)]
 pub fn protocol_parts() -> impl Iterator<Item = (&'static str, &'static dyn AnyPart)> {
     registry::names().filter_map(|name| Some((name, registry::part(name)?)))
 }
 
 /// The parts of the protocols that a built-in lesson uses.
-#[doc(hidden)]
 pub fn lesson_parts(name: &str) -> impl Iterator<Item = &'static dyn AnyPart> {
     protocols_of_lesson(name)
         .into_iter()

@@ -236,7 +236,6 @@ impl Lesson {
     }
 
     /// A goal is one point. A lesson without goals has one point, for making all its predictions, right or wrong.
-    #[doc(hidden)]
     pub fn points(&self, goals_met: usize, predictions_made: usize) -> usize {
         match self.goals().count() {
             0 => usize::from(predictions_made == self.predictions().count()),
@@ -245,7 +244,6 @@ impl Lesson {
     }
 
     /// What full marks are.
-    #[doc(hidden)]
     pub fn most_points(&self) -> usize {
         self.goals().count().max(1)
     }

@@ -15,19 +15,14 @@ pub mod action;
 pub mod admit;
 mod admit_lines;
 pub mod allowed_changes;
-#[doc(hidden)]
 pub mod beats;
 pub mod content;
 pub mod control;
 mod digest;
-#[doc(hidden)]
 pub mod map_settings;
-#[doc(hidden)]
 pub mod markdown;
 pub mod missing;
-#[doc(hidden)]
 pub mod naming;
-#[doc(hidden)]
 pub mod own;
 mod read;
 mod replay;
@@ -36,7 +31,6 @@ pub mod solution;
 pub mod stage;
 pub mod student;
 mod transcript_goal;
-#[doc(hidden)]
 pub mod verify;
 pub mod watch;
 

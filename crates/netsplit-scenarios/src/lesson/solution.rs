@@ -100,7 +100,6 @@ pub fn check(fragment: &Fragment, asked: &CheckRequest) -> Result<Report, Soluti
 }
 
 /// Like [`check`], whichever lesson the link or the request names.
-#[doc(hidden)]
 pub async fn check_against(
     lesson: &Lesson,
     fragment: &Fragment,
@@ -135,7 +134,6 @@ pub fn right_choice(
 }
 
 /// The correct choice of the prediction in this step and at this position. All count from zero.
-#[doc(hidden)]
 pub async fn right_choice_at(
     lesson: &Lesson,
     (step, block): (usize, usize),
@@ -153,7 +151,7 @@ pub async fn right_choice_at(
 }
 
 /// The choice of a prediction that holds at the cursor of this run.
-pub fn comes_true(run: &dyn Run, record: &RunRecord, predict: &Predict) -> Option<usize> {
+pub(crate) fn comes_true(run: &dyn Run, record: &RunRecord, predict: &Predict) -> Option<usize> {
     let tally = Tally::so_far(run);
     let holds = |expect| missing_now(run, &record.scenario, expect, &tally).is_none();
     predict.choices.iter().position(|choice| holds(&choice.expect))

@@ -15,7 +15,6 @@ use self::fragment::{Fragment, Source};
 use crate::document::error::{LinkError, clip};
 use crate::document::run_record::RunRecord;
 use crate::document::versions::ENGINE;
-#[doc(hidden)]
 pub use crate::encoding::codec;
 use crate::gallery::{self, GalleryItem};
 use crate::registry;
@@ -179,7 +178,6 @@ pub fn share(record: &RunRecord, position: &Position, keep: &[(String, Option<St
 
 /// The fragment of a sequence's run, as a student's answer. It holds the text, which is far shorter than the run and
 /// means the same in later releases.
-#[doc(hidden)]
 pub fn share_lines(text: &str, at: SimTime) -> Fragment {
     Fragment { source: Source::Payload(codec::encode(text)), t: Some(at.0 / 1_000), ..Fragment::default() }
 }

@@ -27,13 +27,11 @@ const SEQUENCE: &str = "sequence";
 
 impl Fragment {
     /// Removes and returns the sequence that the link opens, still packed. A link that names a run opens that.
-    #[doc(hidden)]
     pub fn take_sequence(&mut self) -> Option<String> {
         (self.source == Source::Bare && self.lesson.is_none()).then(|| self.take_item(SEQUENCE))?
     }
 
     /// Removes and returns the layout whose table the link opens, still escaped. A link that names a run opens that.
-    #[doc(hidden)]
     pub fn take_sites(&mut self) -> Option<String> {
         (self.source == Source::Bare && self.lesson.is_none()).then(|| self.take_item(SITES))?
     }
@@ -50,19 +48,16 @@ impl Fragment {
     }
 
     /// Removes and unpacks the draft of a script, if the link has one.
-    #[doc(hidden)]
     pub fn take_draft(&mut self) -> Option<Result<String, LinkError>> {
         self.take_item(DRAFT).map(|packed| codec::decode(&packed))
     }
 
     /// Removes and unpacks the text of a teacher's own lesson, if the link has one.
-    #[doc(hidden)]
     pub fn take_markdown(&mut self) -> Option<Result<String, LinkError>> {
         self.take_item(MARKDOWN).map(|packed| codec::decode(&packed))
     }
 
     /// Adds the draft of a script, unless the link would become too long to open.
-    #[doc(hidden)]
     pub fn attach_draft(&mut self, draft: &str) {
         self.take_item(DRAFT);
         self.unknown.push((DRAFT.to_owned(), Some(codec::encode(draft))));

@@ -6,7 +6,6 @@ use netsplit_sim::time::SimTime;
 
 /// One fault. A strike of a fault rule is one fault, even if it crashes several servers.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct FaultPeriod {
     /// The position in the run's fault schedule of its first entry.
     pub entry: usize,

@@ -3,17 +3,13 @@
 //!
 //! All of them are computed from a run's [`Telemetry`], so they need no history.
 
-#[doc(hidden)]
 pub mod aggregate;
 mod breakdown;
-#[doc(hidden)]
 pub mod experiment;
 mod faults;
-#[doc(hidden)]
 pub mod grid;
 mod named;
 mod outage;
-#[doc(hidden)]
 pub mod query;
 mod recovery;
 mod series;
@@ -49,17 +45,14 @@ const NEVER: SimTime = SimTime(u64::MAX);
 
 /// Selects requests. The default selects all.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Selection {
     /// `Some(true)` for reads only, `Some(false)` for all other requests.
     pub reads: Option<bool>,
     /// Only the requests of these clients.
     pub clients: Option<BTreeSet<NodeId>>,
     /// Only the requests of this route.
-    #[doc(hidden)]
     pub route: Option<u8>,
     /// The servers that measures such as the utilisation are about.
-    #[doc(hidden)]
     pub servers: Option<BTreeSet<NodeId>>,
 }
 
@@ -70,13 +63,11 @@ impl Selection {
     }
 
     /// Only the requests of this route, if one is given.
-    #[doc(hidden)]
     pub fn on_route(self, route: Option<u8>) -> Self {
         Self { route, ..self }
     }
 
     /// The servers of one group, and the requests of its route if it has one. For users, their requests.
-    #[doc(hidden)]
     pub fn of_group(graph: &Graph, group: usize) -> Self {
         let members = BTreeSet::from_iter(graph.groups[group].members.iter().copied());
         if members.iter().any(|id| id.is_client()) {
@@ -107,7 +98,6 @@ impl Selection {
 
 /// A part of a run. Faults are numbered as in [`Measurements::faults`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Period {
     /// The whole run; with a load, after its warm-up.
     Whole,
@@ -119,7 +109,6 @@ pub enum Period {
     /// From its end to the next fault.
     After(usize),
     /// Between two whole seconds of a run of at most four minutes.
-    #[doc(hidden)]
     Between(SimTime, SimTime),
 }
 
@@ -172,13 +161,11 @@ impl Measurements {
     }
 
     /// What each client has seen.
-    #[doc(hidden)]
     pub fn availability(&self) -> &Availability {
         &self.availability
     }
 
     /// The requests that have not ended.
-    #[doc(hidden)]
     pub fn in_flight(&self) -> &[InFlight] {
         &self.in_flight
     }

@@ -15,7 +15,6 @@ use super::{Measurements, Period, Recovery, Selection, Summary};
 
 /// The unit of a measure's value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Unit {
     /// Seconds.
     Seconds,
@@ -144,13 +143,12 @@ impl Measure {
 
     /// Whether its value over many runs is their median. Latencies and rates are instead those of all requests
     /// together, and `recovered` is the share of the runs.
-    #[doc(hidden)]
     pub fn is_median(self) -> bool {
         !self.is_of_summary() && self.name != "recovered"
     }
 
     /// Like [`of_summary`](Self::of_summary), for a threshold: a failed request is infinitely slow.
-    pub fn strict_of_summary(self, summary: &Summary) -> Option<f64> {
+    pub(crate) fn strict_of_summary(self, summary: &Summary) -> Option<f64> {
         match self.source {
             Source::Percentile(quantile) => summary.percentile_with_failures(quantile),
             Source::Mean if summary.failed() > 0 => Some(f64::INFINITY),

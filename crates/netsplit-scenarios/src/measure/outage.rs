@@ -9,7 +9,6 @@ use super::{FaultPeriod, Measurements, NEVER, Selection};
 
 /// A period in which one client's reads, or its writes, were not served.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Outage {
     /// When the first request began to wait.
     pub from: SimTime,
@@ -18,11 +17,9 @@ pub struct Outage {
     /// Whether that answer has come.
     pub is_over: bool,
     /// A long part of `length` in which the client sent nothing, or zero.
-    #[doc(hidden)]
     #[serde(default)]
     pub unobserved: SimDuration,
     /// The client, and whether the requests were reads.
-    #[doc(hidden)]
     #[serde(default)]
     pub stream: Option<(NodeId, bool)>,
 }

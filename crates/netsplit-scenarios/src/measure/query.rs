@@ -94,7 +94,6 @@ impl Value {
 
 impl Measurements {
     /// Answers a query. A run without faults has nothing before, during or after one.
-    #[doc(hidden)]
     pub fn read(&self, query: &Query) -> Reading {
         let (selection, last) = (&query.selection, self.faults.len().checked_sub(1));
         let load_stopped = self.load_stopped();

@@ -23,7 +23,6 @@ const SLOW_WITHOUT_BASELINE: SimDuration = SimDuration::from_secs(1);
 
 /// How a system came out of a fault. Times count from the end of the fault, or from its start if it has not ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Recovery {
     /// From then on, requests neither failed nor were slow more often than before the first fault.
     After(SimDuration),
@@ -37,7 +36,6 @@ pub enum Recovery {
 
 impl Recovery {
     /// The worst of those that are known.
-    #[doc(hidden)]
     pub fn worst(all: impl Iterator<Item = Self>) -> Self {
         let severity = |recovery: &Self| match *recovery {
             Self::Never => Some((2, SimDuration::ZERO)),

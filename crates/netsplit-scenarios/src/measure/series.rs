@@ -8,7 +8,6 @@ use super::{Selection, Summary};
 
 /// The requests of one stretch of time, which lasts for the summary's span.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Sample {
     /// Its start.
     pub from: SimTime,

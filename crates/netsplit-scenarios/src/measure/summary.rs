@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 
 /// What became of the requests of some period. Each is answered, failed or in flight.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Summary {
     /// For each answered request, the time from its arrival to its answer, across all attempts.
     pub latencies: Histogram,
@@ -20,10 +19,8 @@ pub struct Summary {
     /// Neither answered nor failed yet.
     pub in_flight: u64,
     /// How long each of those has waited.
-    #[doc(hidden)]
     pub waits: Histogram,
     /// Those of them that may well fail: their client is in an outage, or has not been served since a fault that lasts.
-    #[doc(hidden)]
     pub stalled: u64,
     /// The length of the period.
     pub span: SimDuration,

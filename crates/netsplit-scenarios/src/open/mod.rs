@@ -49,7 +49,6 @@ pub fn open_unwatched(record: &RunRecord) -> Result<Box<dyn Run>, OpenError> {
 }
 
 /// Starts the run with other colours, letters or sentences, to verify that they do not affect it.
-#[doc(hidden)]
 pub fn open_restyled(
     record: &RunRecord,
     restyle: fn(&'static About) -> &'static About,

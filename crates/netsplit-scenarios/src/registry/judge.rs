@@ -63,7 +63,6 @@ pub fn sessions(run: &dyn Run) -> Sessions {
 }
 
 /// In a paced run, the processes that have sent a request while their client was busy. They share no session with it.
-#[doc(hidden)]
 pub fn processes_beside_clients(run: &dyn Run) -> Vec<ProcessId> {
     let (mut beside, mut latest) = (Vec::new(), vec![None::<&OpRow>; usize::from(run.topology().clients)]);
     let rows = if run.extension().pacing.is_some() { run.history() } else { &[] };
@@ -90,7 +89,6 @@ pub fn headline(scenario: &Scenario) -> Option<Consistency> {
 }
 
 /// The claim that the stage shows: the consistency model that a script names, or else the [`headline`].
-#[doc(hidden)]
 pub fn shown_claim(scenario: &Scenario) -> Option<Consistency> {
     let named = || Consistency::named(source::constant(scenario, "CONSISTENCY")?.first()?, model(scenario)?);
     // No pair of levels promises more.
@@ -100,7 +98,6 @@ pub fn shown_claim(scenario: &Scenario) -> Option<Consistency> {
 }
 
 /// The operations that a run's protocol supports with the scenario's parameters.
-#[doc(hidden)]
 pub fn supported(run: &dyn Run, scenario: &Scenario) -> Vec<Function> {
     let model = model(scenario);
     let request = |function| request(&history::Operation { function, ..history::Operation::read(0) });
@@ -119,7 +116,6 @@ pub fn differing(replicas: &Replicas) -> Vec<u32> {
 
 /// The replicas, with an empty entry for each key that a crash has taken from all of them. While a server is down, its
 /// disk may still have the key. Without a crash, a write that no replica has is on its way, as in a hint.
-#[doc(hidden)]
 pub fn with_vanished_keys(run: &dyn Run, mut replicas: Replicas) -> Replicas {
     let servers = || run.topology().servers();
     let last_crash =
@@ -145,7 +141,6 @@ pub fn with_vanished_keys(run: &dyn Run, mut replicas: Replicas) -> Replicas {
 /// Whether an acknowledged write is on no running server, so that it is lost unless a crashed one returns. A store
 /// shows this by lacking the write's key, and a log by having fewer writes than were acknowledged. So a write that
 /// another one hides goes unnoticed.
-#[doc(hidden)]
 pub fn has_write_only_on_crashed(run: &dyn Run) -> bool {
     let mut acknowledged = run.history().iter().filter(|row| {
         row.operation.function == Function::Write
@@ -166,7 +161,6 @@ pub fn has_write_only_on_crashed(run: &dyn Run) -> bool {
 }
 
 /// The values that the replicas hold. A replica without one has what a delete leaves.
-#[doc(hidden)]
 pub fn finals(replicas: &Replicas) -> Finals {
     let mut finals = Finals(BTreeMap::new());
     for (key, held) in replicas {

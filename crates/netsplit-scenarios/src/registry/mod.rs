@@ -1,17 +1,14 @@
 //! The registry of protocols, one line each. The module of the same name says what the protocol claims.
 
-#[doc(hidden)]
 pub mod blind_spots;
 mod claims;
 mod gossip;
 pub mod judge;
-#[doc(hidden)]
 pub mod labels;
 pub(crate) mod log_tables;
 mod multi_paxos;
 pub(crate) mod outline;
 mod pbft;
-#[doc(hidden)]
 pub mod presets;
 pub mod promises;
 mod quorum_replication;
@@ -43,7 +40,6 @@ use self::outline::Outline;
 use self::promises::Promise;
 use crate::document::Scenario;
 
-#[doc(hidden)]
 pub use netsplit_protocols::quorum_replication::level;
 
 include!(concat!(env!("OUT_DIR"), "/documents.rs"));

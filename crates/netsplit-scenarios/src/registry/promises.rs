@@ -11,7 +11,6 @@ use crate::registry;
 
 /// A guarantee.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Promise {
     /// A space-separated list of the protocols (with the design after a slash) and classics that give the guarantee.
     pub of: &'static str,

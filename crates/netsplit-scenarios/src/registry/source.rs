@@ -37,7 +37,6 @@ pub(crate) fn reader(scenario: &Scenario) -> Option<(registry::Texts, Cow<'_, st
 }
 
 /// Until a classic is edited, it is given by its name and constants, without any function body.
-#[doc(hidden)]
 pub fn is_unedited_classic(scenario: &Scenario) -> bool {
     let given = param(scenario).and_then(|name| scenario.params.get(name));
     matches!(given, Some(ParamValue::Name(text)) if !text.contains('{'))

@@ -25,7 +25,6 @@ use FaultType::{
 /// A type of fault that a protocol may tolerate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum FaultType {
     /// A server stops, possibly in the middle of a broadcast.
     Crash,
@@ -123,7 +122,6 @@ impl FromStr for FaultType {
 
 /// What a protocol claims.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Tolerance {
     /// The faults despite which its safety properties and its consistency hold.
     pub safety: FaultTypes,
@@ -134,10 +132,8 @@ pub struct Tolerance {
     /// Whether some servers may lie, in which case a smaller cluster tolerates fewer of them.
     pub is_byzantine: bool,
     /// Whether the scenario is about a cluster that an operator changes, so that a search gives orders too.
-    #[doc(hidden)]
     pub expects_orders: bool,
     /// Whether its safety depends only on the order of events, so that a search may ignore their times.
-    #[doc(hidden)]
     pub is_untimed: bool,
 }
 
@@ -185,7 +181,6 @@ impl Tolerance {
 }
 
 /// The types with those that they need: only a server that has crashed can restart or stay down.
-#[doc(hidden)]
 pub fn with_implied(mut faults: FaultTypes) -> FaultTypes {
     if faults.contains(&Restart) || faults.contains(&Halt) {
         faults.insert(Crash);
@@ -194,7 +189,6 @@ pub fn with_implied(mut faults: FaultTypes) -> FaultTypes {
 }
 
 /// Whether a record's own system model lets this type of fault happen.
-#[doc(hidden)]
 pub fn can_happen(fault: FaultType, record: &RunRecord) -> bool {
     let model = record.system_model();
     match fault {

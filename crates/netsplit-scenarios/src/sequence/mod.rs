@@ -125,7 +125,6 @@ impl LineResult {
 
 /// Whether a line holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Verdict {
     /// It happened, or what it expects is so.
     Holds,

@@ -31,7 +31,6 @@ pub struct Offer {
 
 /// What an offer needs, or what it is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum OfferKind {
     /// It is complete.
     Whole,

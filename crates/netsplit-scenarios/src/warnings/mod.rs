@@ -14,7 +14,6 @@ use crate::document::run_record::RunRecord;
 use crate::document::{Scenario, json};
 use crate::registry::presets;
 pub use ignored::{idle_flaws, ignored, ignored_in_file, ignored_in_map};
-#[doc(hidden)]
 pub use partial_cut::{of_partial_cut, relayed_heartbeats};
 pub(crate) use real_systems::missing_replicas;
 
@@ -57,13 +56,11 @@ pub fn of_file(text: &str, record: &RunRecord) -> Vec<String> {
 }
 
 /// The hint about a preset that was set on an open scenario.
-#[doc(hidden)]
 pub fn of_preset(chosen: &str, scenario: &Scenario) -> Option<String> {
     real_systems::older_preset(chosen, scenario)
 }
 
 /// The notes on settings that have come to matter through a change, such as a further fault.
-#[doc(hidden)]
 pub fn of_change(before: &RunRecord, after: &RunRecord) -> Vec<String> {
     let [known, mut notes] = [before, after].map(|record| {
         let mut notes = switches::notes(&serde_json::Value::Null, record);
@@ -88,7 +85,6 @@ pub fn without_effect(names: &[&str], scenario: &Scenario) -> Vec<String> {
 }
 
 /// The warnings about parameters that were set on an open scenario.
-#[doc(hidden)]
 pub fn of_settings(names: &[&str], scenario: &Scenario) -> Vec<String> {
     let mut warnings = without_effect(names, scenario);
     let overridden =

@@ -22,7 +22,7 @@ const SERVERS: u16 = 5;
 const CLIENTS: u16 = 2;
 
 /// The record of an empty document: frozen defaults and nothing else.
-pub fn plain() -> RunRecord {
+pub(crate) fn plain() -> RunRecord {
     RunRecord::from_json("{}").expect("every field has a default")
 }
 
@@ -269,7 +269,7 @@ fn clock() -> impl Strategy<Value = ClockSpec> {
 }
 
 /// Any record that a document can hold, with default parameters.
-pub fn record() -> impl Strategy<Value = RunRecord> {
+pub(crate) fn record() -> impl Strategy<Value = RunRecord> {
     let clients = vec((option::of(server()), workload()), usize::from(CLIENTS)).prop_map(|clients| {
         clients.into_iter().map(|(home, workload)| ClientSpec { home, roaming: false, workload }).collect()
     });

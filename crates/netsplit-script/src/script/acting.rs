@@ -13,25 +13,21 @@ use crate::turn::Turn;
 
 impl Script {
     /// Its actions and expectations.
-    #[doc(hidden)]
     pub fn own_lines(&self) -> &[OwnLine] {
         &self.own_lines
     }
 
     /// The fields that its servers can have.
-    #[doc(hidden)]
     pub fn server_fields(&self) -> &[String] {
         &self.server_fields
     }
 
     /// Takes the reason why the last handler has found its line impossible. It has then changed nothing.
-    #[doc(hidden)]
     pub fn take_refusal(&self) -> Option<Finding> {
         self.running.borrow_mut().refusal.take()
     }
 
     /// Runs an action as a handler.
-    #[doc(hidden)]
     pub fn act(
         &self,
         line: &OwnLine,
@@ -48,7 +44,6 @@ impl Script {
     }
 
     /// Runs an action or an expectation on copies, and returns whether it is possible or true, and its effects.
-    #[doc(hidden)]
     pub fn try_line(
         &self,
         line: &OwnLine,

@@ -143,20 +143,17 @@ impl Script {
 
     /// The fields of the states, the disks and the event that these properties and `remember` read; `None` if
     /// they may read any.
-    #[doc(hidden)]
     pub fn fields_read(&self, properties: &[usize]) -> Option<BTreeSet<String>> {
         let mut observers = properties.iter().map(|index| &self.properties[*index]).chain(&self.remember);
         observers.try_fold(BTreeSet::new(), |all, observer| Some(&all | &observer.reads.as_ref()?.fields))
     }
 
     /// Whether any property, or `remember`, may read this field of the event.
-    #[doc(hidden)]
     pub fn reads_of_event(&self, field: &str) -> bool {
         self.event_fields.as_ref().is_none_or(|fields| fields.contains(field))
     }
 
     /// Whether any of them reads the disks.
-    #[doc(hidden)]
     pub fn reads_disks(&self) -> bool {
         self.reads_disks
     }

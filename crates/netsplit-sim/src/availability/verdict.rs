@@ -83,7 +83,7 @@ impl StreamReport {
     }
 
     /// The time after which only the longest outage is listed, if there have been too many.
-    pub fn listed_until(&self) -> Option<SimTime> {
+    pub(crate) fn listed_until(&self) -> Option<SimTime> {
         (self.ended.len() > MOST_OUTAGES).then(|| self.ended[MOST_OUTAGES - 1].to)
     }
 

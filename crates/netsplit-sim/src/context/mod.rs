@@ -1,6 +1,5 @@
 //! The interface available to a handler: its local clock, keyed randomness, its disk, and a buffer of effects.
 
-#[doc(hidden)]
 pub mod guest;
 
 use std::collections::BTreeSet;
@@ -116,33 +115,28 @@ impl<P: Protocol, D> Context<'_, P, D> {
 
     /// The number of operations that all clients have invoked. No real node could know this either; it gives
     /// requests the short numbers by which they are traced.
-    #[doc(hidden)]
     pub fn operations(&self) -> u32 {
         self.operations
     }
 
     /// The regions of the run. A guest has none.
-    #[doc(hidden)]
     pub fn regions(&self) -> &Regions {
         &self.deployment.regions
     }
 
     /// Whether this server has lost its disk after any server got an order. A real server with an empty disk always
     /// asks its peers what it has missed; this lets a protocol skip that where there is nothing to learn.
-    #[doc(hidden)]
     pub fn may_have_forgotten_orders(&self) -> bool {
         self.deployment.wiped.contains(&self.me)
     }
 
     /// Whether a server's process has ended. Its operating system then closes and refuses connections, which the
     /// network does not simulate. A wall or a pause gives no such sign.
-    #[doc(hidden)]
     pub fn refuses_connections(&self, server: NodeId) -> bool {
         self.deployment.crashed.contains(&server)
     }
 
     /// The owner of each disk that was lost, oldest first. This stands for an identity that is stored on a disk.
-    #[doc(hidden)]
     pub fn lost_disks(&self) -> &[NodeId] {
         &self.deployment.lost_disks
     }
@@ -226,7 +220,6 @@ impl<P: Protocol> ServerContext<'_, P> {
 
 impl<P: Protocol> ClientContext<'_, P> {
     /// The client that stands for this [user](crate::extension::Users), or the client itself.
-    #[doc(hidden)]
     pub fn place(&self) -> NodeId {
         self.place
     }

@@ -13,7 +13,6 @@ use super::sequence_facts::SequenceFacts;
 /// assert!(facts.has_leaders() && facts.is_leader(LEADER) && !facts.has_deletes());
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Facts {
     leaders: Vec<u16>,
     candidates: Vec<u16>,
@@ -31,7 +30,6 @@ pub struct Facts {
 
 /// How the servers' logs are related.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum LogKind {
     /// An index and an epoch identify an entry and all before it. To replace an entry is to drop all after it.
     Matching,
@@ -89,14 +87,12 @@ impl Facts {
     }
 
     /// Says that [`Describe::replicas`](super::Describe::replicas) lists every key that a running server holds.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_replicas(self) -> Self {
         Self { shows_replicas: true, ..self }
     }
 
     /// Says that the leading roles only coordinate single requests.
-    #[doc(hidden)]
     #[must_use]
     pub fn leaderless(self) -> Self {
         Self { is_leaderless: true, ..self }
@@ -109,14 +105,12 @@ impl Facts {
     }
 
     /// Sets what the lines of a sequence need.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_sequences(self, sequences: SequenceFacts) -> Self {
         Self { sequences, ..self }
     }
 
     /// What the lines of a sequence need.
-    #[doc(hidden)]
     pub fn sequences(&self) -> &SequenceFacts {
         &self.sequences
     }
@@ -132,13 +126,11 @@ impl Facts {
     }
 
     /// Whether there is a server that people would call “the leader”.
-    #[doc(hidden)]
     pub fn has_cluster_leader(&self) -> bool {
         self.has_leaders() && !self.is_leaderless
     }
 
     /// Whether a key that the replicas do not list is on no running server.
-    #[doc(hidden)]
     pub fn shows_replicas(&self) -> bool {
         self.shows_replicas
     }

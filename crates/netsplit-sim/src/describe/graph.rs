@@ -30,11 +30,17 @@ pub trait MapRun {
 
 /// The functions behind a [`MapRun`]. Their time is never before the last step.
 pub struct MapDescription<P: Protocol> {
+    /// Computes [`MapRun::graph`].
     pub graph: fn(&P::Config) -> Rc<Graph>,
+    /// Computes [`MapRun::activity`].
     pub activity: fn(&World<P>, SimTime) -> Activity,
+    /// Computes [`MapRun::usage`].
     pub usage: fn(&World<P>, SimTime) -> Vec<Usage>,
+    /// Computes [`MapRun::series`].
     pub series: fn(&World<P>, SimTime, NodeId) -> Vec<Sample>,
+    /// Computes [`MapRun::traces`].
     pub traces: fn(&dyn Run, &RangeInclusive<u32>) -> Vec<RequestTrace>,
+    /// Computes [`MapRun::request_of`].
     pub request_of: fn(&P::Message) -> Option<u32>,
 }
 

@@ -2,24 +2,18 @@
 //! without knowing it.
 
 pub mod conventions;
-#[doc(hidden)]
 pub mod display;
 mod event_sentences;
 mod facts;
-#[doc(hidden)]
 pub mod graph;
-#[doc(hidden)]
 pub mod membership;
-#[doc(hidden)]
 pub mod notation;
 mod paper;
 mod question;
 mod sentence;
-#[doc(hidden)]
 pub mod sequence_facts;
 mod settings;
 mod shown;
-#[doc(hidden)]
 pub mod state_facts;
 mod text;
 mod translated;
@@ -43,7 +37,6 @@ use crate::transitions::Transitions;
 use crate::world::World;
 
 pub use facts::{Facts, LogKind};
-#[doc(hidden)]
 pub use netsplit_words::{argument, names_what_it_gets, takes_nothing};
 pub use paper::Paper;
 pub use question::{Answer, Ask, Phrase, Question, Sentence, Subject, Target};
@@ -53,7 +46,6 @@ pub use shown::{
     Field, LogCell, LogMark, LogPanel, MessageView, NodeView, Panel, Replicas, RingKey, RingPanel, RingPoint,
     SideView, TablePanel, TimerView, Window,
 };
-#[doc(hidden)]
 pub use text::FIRST_LETTERED;
 pub use text::{shown_key, shown_number, shown_value, value_arg};
 
@@ -386,13 +378,11 @@ pub trait Describe: Protocol {
         conventions::facts(about)
     }
     /// Whether it has this operation with these parameters. If not, "no" to a compare-and-set is a refusal.
-    #[doc(hidden)]
     fn supports(config: &Self::Config, function: Function) -> bool {
         Self::about_of(config).functions.contains(&function)
     }
     /// How an accepted order stands after a step with these notes. It is asked from the order's own step on, for as
     /// long as the order is open.
-    #[doc(hidden)]
     fn follow_order(_world: &World<Self>, _order: &GivenOrder, _notes: &[Note]) -> OrderState {
         OrderState::Done
     }
@@ -406,12 +396,10 @@ pub trait Describe: Protocol {
         Some(crate::limits::LOGGED_REQUESTS)
     }
     /// That number for a run with these parameters.
-    #[doc(hidden)]
     fn most_requests_of(_config: &Self::Config) -> Option<u32> {
         Self::most_requests()
     }
     /// Whether answered requests leave nothing behind, so that only those that time out count towards that number.
-    #[doc(hidden)]
     fn compacts(_config: &Self::Config) -> bool {
         false
     }
@@ -427,7 +415,6 @@ pub trait Describe: Protocol {
         window: Window,
     ) -> NodeView;
     /// What the texts of that view mean.
-    #[doc(hidden)]
     fn server_facts(
         _config: &Self::Config,
         id: NodeId,
@@ -448,17 +435,14 @@ pub trait Describe: Protocol {
         MessageView { kind, title: name.to_owned(), fields: Vec::new() }
     }
     /// Whether a message in flight is one that a Byzantine sender has made up or altered.
-    #[doc(hidden)]
     fn is_lie(_world: &World<Self>, _id: MessageId) -> bool {
         false
     }
     /// What is drawn on a message besides its kind.
-    #[doc(hidden)]
     fn message_label(_config: &Self::Config, _message: &Self::Message) -> display::MessageLabel {
         display::MessageLabel::Kind
     }
     /// What a diagram writes after the name of a message, if that is more than its label has room for.
-    #[doc(hidden)]
     fn message_content(_config: &Self::Config, _message: &Self::Message) -> Option<String> {
         None
     }
@@ -470,29 +454,24 @@ pub trait Describe: Protocol {
         None
     }
     /// The index of the last log entry that a message carries, if it carries any.
-    #[doc(hidden)]
     fn last_entry_in(_message: &Self::Message) -> Option<u64> {
         None
     }
     /// Describes what these servers can do without the others.
     fn side(config: &Self::Config, topology: Topology, members: &BTreeSet<NodeId>) -> SideView;
     /// The same in parts, and given the servers' state.
-    #[doc(hidden)]
     fn side_facts(world: &World<Self>, members: &BTreeSet<NodeId>) -> SideFacts {
         conventions::side_facts(Self::side(world.config(), world.topology(), members))
     }
     /// The latest configuration, if orders can change it.
-    #[doc(hidden)]
     fn membership(_world: &World<Self>) -> Option<membership::Membership> {
         None
     }
     /// An order about a server as a command, if its name does not say enough: `Add n4 as a learner`.
-    #[doc(hidden)]
     fn order_text(_subject: NodeId, _order: OrderName) -> Option<String> {
         None
     }
     /// See [`ChecksRun::fields_read`](crate::run::subjects::ChecksRun::fields_read).
-    #[doc(hidden)]
     fn fields_read(
         _world: &World<Self>,
         _run: &dyn Run,
@@ -502,7 +481,6 @@ pub trait Describe: Protocol {
         Vec::new()
     }
     /// See [`ChecksRun::transitions`](crate::run::subjects::ChecksRun::transitions).
-    #[doc(hidden)]
     fn transitions(_world: &World<Self>, _properties: &[u16]) -> Option<Box<dyn Transitions>> {
         None
     }
@@ -513,17 +491,14 @@ pub trait Describe: Protocol {
         Replicas::new()
     }
     /// How the protocol asks to be displayed, if not in the usual way.
-    #[doc(hidden)]
     fn presentation(_config: &Self::Config) -> Option<Rc<display::Presentation>> {
         None
     }
     /// What that presentation shows at the time `now`, which is not before the last step.
-    #[doc(hidden)]
     fn annotations(_world: &World<Self>, _now: SimTime) -> display::Annotations {
         display::Annotations::default()
     }
     /// What only the protocol of service maps describes.
-    #[doc(hidden)]
     fn map() -> Option<graph::MapDescription<Self>> {
         None
     }

@@ -4,7 +4,6 @@ use netsplit_words::told;
 
 /// A paper that a protocol cites.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Paper {
     /// What precedes `§` in a section of this paper: `dissertation `. Empty for the protocol's main paper.
     pub prefix: &'static str,

@@ -252,13 +252,11 @@ impl ParamValue {
 
 impl Settings {
     /// Turns off the checking of properties, which does not affect the run.
-    #[doc(hidden)]
     pub fn unwatched(self) -> Self {
         Self { is_watched: false, ..self }
     }
 
     /// Gives the run another description of the same roles, messages and rules, which must not affect it.
-    #[doc(hidden)]
     pub fn with_restyle(self, restyle: fn(&'static About) -> &'static About) -> Self {
         Self { restyle: Some(restyle), ..self }
     }
@@ -305,13 +303,11 @@ impl Settings {
     }
 
     /// Adds an extension, which the caller has validated.
-    #[doc(hidden)]
     pub fn extend(&mut self, extension: Extension) {
         self.extension = extension;
     }
 
     /// The settings that [`extend`](Self::extend) has added.
-    #[doc(hidden)]
     pub fn extension(&self) -> &Extension {
         &self.extension
     }

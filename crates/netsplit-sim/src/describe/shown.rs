@@ -61,20 +61,17 @@ impl LogPanel {
 
     /// A named list of `last` items. Its items are never tentative or final, but traces and expectations read a
     /// list as a log that is settled to its end.
-    #[doc(hidden)]
     pub fn list(name: &str, entries: Vec<LogCell>, last: u64) -> Self {
         let marks = vec![LogMark { label: name.to_owned(), index: Self::NAME_MARK }];
         Self { entries, last, settled: last, marks }
     }
 
     /// The name of a list; `None` for a replicated log.
-    #[doc(hidden)]
     pub fn list_name(&self) -> Option<&str> {
         self.marks.first().filter(|mark| mark.index == Self::NAME_MARK).map(|mark| mark.label.as_str())
     }
 
     /// The marked positions; a list has none.
-    #[doc(hidden)]
     pub fn positions(&self) -> &[LogMark] {
         if self.list_name().is_some() { &[] } else { &self.marks }
     }

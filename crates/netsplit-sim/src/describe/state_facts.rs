@@ -131,14 +131,12 @@ impl ServerFacts {
 
 impl NodeView {
     /// What a function finds for each index that the view's log shows.
-    #[doc(hidden)]
     pub fn by_index<T>(&self, find: impl Fn(u64) -> Option<T>) -> Vec<(u64, T)> {
         let cells = self.logs().flat_map(|log| &log.entries);
         cells.filter_map(|cell| Some((cell.index, find(cell.index)?))).collect()
     }
 
     /// Its log, or its lists.
-    #[doc(hidden)]
     pub fn logs(&self) -> impl Iterator<Item = &LogPanel> {
         self.panels.iter().filter_map(|panel| if let Panel::Log(log) = panel { Some(log) } else { None })
     }

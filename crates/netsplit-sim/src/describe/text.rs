@@ -19,13 +19,11 @@ impl About {
     }
 
     /// The same, with values as numbers instead of letters.
-    #[doc(hidden)]
     pub fn sentence_with_numbers(&self, note: &Note) -> String {
         render(&self.rules[usize::from(note.rule)].sentence.replace("value}", "plain}"), &note.args)
     }
 
     /// The same, with an author's names for the nodes.
-    #[doc(hidden)]
     pub fn sentence_with_names(&self, note: &Note, names: &Names) -> String {
         render_with(self.rules[usize::from(note.rule)].sentence, &note.args, &|form, arg| match form {
             "node" => names.node(NodeId::from_raw(arg as u16)),
@@ -34,13 +32,11 @@ impl About {
     }
 
     /// Which values of this rule's notes are nodes. Its placeholders declare their types.
-    #[doc(hidden)]
     pub fn node_arguments(&self, rule: u16) -> BTreeSet<usize> {
         self.arguments_of_form(rule, "node")
     }
 
     /// The texts that a script has given as values of a note.
-    #[doc(hidden)]
     pub fn text_arguments(&self, note: &Note) -> impl Iterator<Item = String> {
         self.arguments_of_form(note.rule, "text")
             .into_iter()
@@ -75,7 +71,6 @@ pub fn shown_value(value: Value) -> String {
 }
 
 /// Paced workloads write values from here on. They are shown as A to Z and then as AA, AB and so on.
-#[doc(hidden)]
 pub const FIRST_LETTERED: i64 = 7_000_000_000_000;
 const END_OF_LETTERED: i64 = FIRST_LETTERED + 1_000_000;
 

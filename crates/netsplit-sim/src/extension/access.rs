@@ -9,7 +9,6 @@ use crate::network::bandwidth;
 /// it names.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Access {
     /// The node; all servers if `None`.
     #[serde(skip_serializing_if = "Option::is_none")]

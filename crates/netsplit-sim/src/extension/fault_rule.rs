@@ -17,7 +17,6 @@ use crate::time::{SimDuration, SimTime};
 /// schedule; see [`Run::rule_of`](crate::run::Run::rule_of).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct FaultRule {
     /// What happens.
     #[serde(rename = "do")]
@@ -40,7 +39,6 @@ pub struct FaultRule {
 /// What a [`FaultRule`] does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Action {
     /// The target's servers crash, and restart at the end.
     Crash,
@@ -63,7 +61,6 @@ impl<'de> Deserialize<'de> for Action {
 
 /// Whom a [`FaultRule`] strikes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Target {
     /// `n2`.
     Node(NodeId),

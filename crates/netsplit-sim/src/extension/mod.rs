@@ -5,7 +5,6 @@ mod embedded;
 mod fault_rule;
 mod pacing;
 mod rate;
-#[doc(hidden)]
 pub mod sequence;
 mod story_moment;
 mod users;
@@ -13,7 +12,6 @@ mod users;
 use serde::{Deserialize, Deserializer, Serialize};
 
 pub use access::Access;
-#[doc(hidden)]
 pub use embedded::Embedded;
 pub use fault_rule::{Action, FaultRule, Target};
 pub use pacing::Pacing;
@@ -57,18 +55,15 @@ pub struct Extension {
     #[serde(default, deserialize_with = "short_list", skip_serializing_if = "Vec::is_empty")]
     pub moments: Vec<StoryMoment>,
     /// The sequence that the run was played from.
-    #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sequence: Option<Box<sequence::Sequence>>,
     /// A service map. Only the protocol that runs it reads it, so other runs need none of its code.
-    #[doc(hidden)]
     #[serde(skip)]
     pub map: Option<Embedded>,
 }
 
 impl Extension {
     /// The moments that the page tells: those of its sequence, or else its own.
-    #[doc(hidden)]
     pub fn story(&self) -> &[StoryMoment] {
         self.sequence.as_ref().map_or(&self.moments, |sequence| &sequence.moments)
     }

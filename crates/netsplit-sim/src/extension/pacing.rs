@@ -12,7 +12,6 @@ use crate::time::SimDuration;
 /// How the closed workloads of a run are paced.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Pacing {
     /// Each write is followed by this many reads. A random mix can go on for long without the read that would be stale.
     #[serde(deserialize_with = "whole::<0, 100, _, _>")]

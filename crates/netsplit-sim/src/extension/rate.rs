@@ -19,7 +19,6 @@ pub struct Rate {
 /// A number or text that is not a rate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 #[error("{}", say!("a rate is a number of requests a second, from 0.001 to {most}, or 0", most = limits::RATE))]
-#[non_exhaustive]
 pub struct BadRate;
 
 impl Rate {

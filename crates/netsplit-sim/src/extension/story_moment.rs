@@ -10,7 +10,6 @@ const LONGEST: usize = 160;
 /// A turning point of a scenario, with the sentence that the page shows from then on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct StoryMoment {
     /// The time at which the stage shows what the sentence says.
     pub at: SimTime,
@@ -21,7 +20,6 @@ pub struct StoryMoment {
 
 impl StoryMoment {
     /// A moment with the first sentence, shortened if need be, and as many of the others as fit.
-    #[doc(hidden)]
     pub fn fitting(at: SimTime, first: &str, others: &[String]) -> Self {
         let mut says = String::from_iter(first.chars().take(LONGEST - 1));
         if says.len() < first.len() {

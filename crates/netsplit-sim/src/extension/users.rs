@@ -15,7 +15,6 @@ use crate::workload::{KeyChoice, Mix, Update};
 /// instance of the protocol's client of its own. They share the client's links and retry policy.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Users {
     /// The client that stands for them.
     pub client: NodeId,
@@ -54,7 +53,6 @@ pub struct Users {
 /// A linear change of the rate, which then stays.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Ramp {
     /// The final rate.
     pub to: Rate,
@@ -69,7 +67,6 @@ pub struct Ramp {
 /// A period with another rate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Spike {
     /// The rate in that period.
     pub to: Rate,
@@ -83,7 +80,6 @@ pub struct Spike {
 /// A triangular wave: from the users' start, the rate moves linearly to a peak and back in each period.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Daily {
     /// The rate in the middle of a period.
     pub to: Rate,

@@ -1,6 +1,5 @@
 //! `dyn Run`: the protocol-independent interface to a run, used by the page, the command line and scenarios.
 
-#[doc(hidden)]
 pub mod subjects;
 
 use std::collections::BTreeSet;
@@ -179,37 +178,28 @@ pub trait Run {
     fn digest(&self) -> Digest;
 
     /// Orders and membership.
-    #[doc(hidden)]
     fn operator(&self) -> &dyn OperatorRun;
     /// How the protocol asks to be displayed.
-    #[doc(hidden)]
     fn display(&self) -> &dyn DisplayRun;
     /// What the state at the cursor means.
-    #[doc(hidden)]
     fn state_facts(&self) -> &dyn StateFactsRun;
     /// How its properties are checked.
-    #[doc(hidden)]
     fn checks(&self) -> &dyn ChecksRun;
     /// The state of the simulator itself.
-    #[doc(hidden)]
     fn simulator(&self) -> &dyn SimulatorRun;
     /// The state of the simulator, to change it.
-    #[doc(hidden)]
     fn simulator_mut(&mut self) -> &mut dyn SimulatorRun;
     /// What only a service map has; `None` for any other run.
-    #[doc(hidden)]
     fn map(&self) -> Option<&dyn MapRun>;
 }
 
 impl dyn Run + '_ {
     /// The author's names, if it was played from a sequence.
-    #[doc(hidden)]
     pub fn names(&self) -> Option<&Names> {
         self.extension().sequence.as_ref().map(|sequence| &sequence.names)
     }
 
     /// The author's name for a node, or else its id.
-    #[doc(hidden)]
     pub fn name_of(&self, id: NodeId) -> String {
         self.names().map_or_else(|| id.to_string(), |names| names.node(id))
     }
@@ -239,12 +229,6 @@ impl dyn Run + '_ {
     /// How many of the schedule's own entries precede position `index`.
     pub fn own_before(&self, index: usize) -> usize {
         self.own_positions().take_while(|own| *own < index).count()
-    }
-
-    /// The first mark after `step`.
-    pub fn mark_after(&self, step: Step) -> Option<&Marked> {
-        let marks = self.known_marks();
-        marks.get(marks.partition_point(|marked| marked.moment.step <= step))
     }
 
     /// The last mark before `step`.

@@ -11,7 +11,6 @@ const LONGEST_GAPS: usize = 4;
 
 /// The counts for one group of requests in one interval.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Counts {
     /// Requests that arrived in the interval.
     pub arrivals: u64,
@@ -35,7 +34,6 @@ pub struct Counts {
 
 /// The time between two answers to a group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Gap {
     /// The earlier answer, or the start of the run.
     pub from: SimTime,

@@ -26,20 +26,17 @@ const SHORTEST_GAP: SimDuration = SimDuration::from_millis(20);
 
 /// The reads of one client, or its other requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub struct Group {
     /// The client.
     pub client: NodeId,
     /// Whether the requests are reads.
     pub is_read: bool,
     /// Their route, if the system has routes.
-    #[doc(hidden)]
     pub route: Option<u8>,
 }
 
 impl Group {
     /// The group of a request from outside a run.
-    #[doc(hidden)]
     pub const fn new(client: NodeId, is_read: bool, route: Option<u8>) -> Self {
         Self { client, is_read, route }
     }
@@ -47,7 +44,6 @@ impl Group {
 
 /// A request that has not ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct InFlight {
     /// Its group.
     pub group: Group,
@@ -69,7 +65,6 @@ pub(crate) enum Ending {
 
 /// A period in which something was counted. It lasts until [`Telemetry::end_of`] its start.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Interval {
     /// Its start.
     pub start: SimTime,

@@ -125,7 +125,6 @@ impl<P: Protocol> World<P> {
     }
 
     /// The regions of the run.
-    #[doc(hidden)]
     pub fn regions(&self) -> &Regions {
         &self.kernel.participants.deployment.regions
     }
@@ -177,7 +176,6 @@ impl<P: Protocol> World<P> {
     }
 
     /// Whether the run is played from a sequence.
-    #[doc(hidden)]
     pub fn is_of_sequence(&self) -> bool {
         self.kernel().fixed.extension.sequence.is_some()
     }
@@ -198,13 +196,8 @@ impl<P: Protocol> World<P> {
     }
 
     /// Number of events and interventions so far.
-    pub fn step_count(&self) -> Step {
+    pub(crate) fn step_count(&self) -> Step {
         self.kernel().step_count()
-    }
-
-    /// The number of events handled at exactly `time`, which is the rank of an intervention made now.
-    pub fn events_at(&self, time: SimTime) -> u32 {
-        self.kernel().events_at(time)
     }
 
     /// The time of the next event; `None` if there are no more.
@@ -229,7 +222,6 @@ impl<P: Protocol> World<P> {
 
     /// How many of a server's writes are durable or lost, and the writes after those. With these, a property need not
     /// scan a disk after every event.
-    #[doc(hidden)]
     pub fn unsynced(
         &self,
         id: NodeId,
@@ -238,7 +230,6 @@ impl<P: Protocol> World<P> {
     }
 
     /// Whether a crash has ever erased this server's disk.
-    #[doc(hidden)]
     pub fn has_lost_disk(&self, id: NodeId) -> bool {
         self.kernel().server_slot(id).disk.was_lost
     }
@@ -259,7 +250,6 @@ impl<P: Protocol> World<P> {
     }
 
     /// Whether a fault has made any link slow or lossy.
-    #[doc(hidden)]
     pub fn has_faulty_link(&self) -> bool {
         let everyone = || self.topology().servers().chain(self.topology().clients());
         everyone().any(|from| {
@@ -268,7 +258,6 @@ impl<P: Protocol> World<P> {
     }
 
     /// Whether the last step began or ended a fault.
-    #[doc(hidden)]
     pub fn was_fault(&self) -> bool {
         self.kernel.last_fault == Some(self.step_count())
     }
@@ -305,7 +294,6 @@ impl<P: Protocol> World<P> {
     }
 
     /// The state of every client and of every user.
-    #[doc(hidden)]
     pub fn clients_and_users(&self) -> impl Iterator<Item = &P::Client> {
         self.kernel.participants.clients.iter().map(Rc::as_ref)
     }

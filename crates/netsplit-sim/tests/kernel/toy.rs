@@ -29,11 +29,11 @@ use netsplit_sim::setup::Setup;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_sim::workload::{ClientSpec, Workload};
 
-pub enum Toy {}
+pub(crate) enum Toy {}
 
 /// The greeting interval, on each server's own clock; zero sets a timer that never lets time pass.
 #[derive(Clone)]
-pub struct ToyConfig {
+pub(crate) struct ToyConfig {
     pub greet_every: SimDuration,
     /// Simulates a bug in the simulator itself: server state also depends on this call counter, so it differs
     /// in every replay.
@@ -47,19 +47,19 @@ impl Default for ToyConfig {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub enum ToyMessage {
+pub(crate) enum ToyMessage {
     Greeting { number: u32 },
     Store { value: i64 },
     Stored,
 }
 
 #[derive(Clone, Default)]
-pub struct ToyDisk {
+pub(crate) struct ToyDisk {
     pub values: Vec<i64>,
 }
 
 #[derive(Clone)]
-pub struct ToyServer {
+pub(crate) struct ToyServer {
     pub greetings: u32,
     /// The sender and number of each greeting, in the order received.
     pub heard: Vec<(NodeId, u32)>,
@@ -67,7 +67,7 @@ pub struct ToyServer {
 }
 
 #[derive(Clone)]
-pub struct ToyClient {
+pub(crate) struct ToyClient {
     home: NodeId,
     asked: bool,
 }
@@ -262,10 +262,10 @@ impl Describe for Toy {
 }
 
 /// A run of the toy protocol without an observer.
-pub type ToyRun = Execution<Toy, ()>;
+pub(crate) type ToyRun = Execution<Toy, ()>;
 
 /// Three servers that greet every 50 ms over links of 5 to 15 ms, and one client that writes 1 … 5 to n1.
-pub fn setup() -> Setup {
+pub(crate) fn setup() -> Setup {
     let writes = (1..=5).map(|k| (SimTime::from_millis(100 * k), Operation::write(0, k as i64)));
     Setup {
         seed: 7,
@@ -288,28 +288,28 @@ pub fn setup() -> Setup {
     }
 }
 
-pub fn run(setup: Setup, script: Vec<Scheduled>) -> ToyRun {
+pub(crate) fn run(setup: Setup, script: Vec<Scheduled>) -> ToyRun {
     Execution::new(setup, ToyConfig::default(), script).expect("the script names participants of this run")
 }
 
 /// All known events.
-pub fn all_events(run: &dyn Run) -> Vec<Event> {
+pub(crate) fn all_events(run: &dyn Run) -> Vec<Event> {
     run.known_events().copied().collect()
 }
 
-pub fn n(number: u16) -> NodeId {
+pub(crate) fn n(number: u16) -> NodeId {
     NodeId::server(number - 1)
 }
 
-pub fn c(number: u16) -> NodeId {
+pub(crate) fn c(number: u16) -> NodeId {
     NodeId::client(number - 1)
 }
 
-pub fn link(from: NodeId, to: NodeId) -> Link {
+pub(crate) fn link(from: NodeId, to: NodeId) -> Link {
     Link::new(from, to)
 }
 
 /// An intervention at `millis`, before any other event at that instant.
-pub fn at(millis: u64, what: Intervention) -> Scheduled {
+pub(crate) fn at(millis: u64, what: Intervention) -> Scheduled {
     Scheduled { at: SimTime::from_millis(millis), rank: 0, what }
 }

@@ -31,7 +31,6 @@ pub fn face(picture: &ClientPicture, sizes: &Sizes) -> Vec<Content> {
 }
 
 /// The outlines behind the face of a client that is drawn as a group.
-#[doc(hidden)]
 pub fn stack(sizes: &Sizes) -> Content {
     let half = sizes.client;
     let outline = |shift: f64| {
@@ -51,7 +50,6 @@ pub fn stack(sizes: &Sizes) -> Content {
 }
 
 /// Thickens as much of a waiting client's outline as it has left of its timeout. Its dashes are those of a server's arc.
-#[doc(hidden)]
 pub fn timeout(picture: &ClientPicture, sizes: &Sizes, left: f64) -> Content {
     let half = sizes.client;
     element!(
@@ -70,7 +68,6 @@ pub fn timeout(picture: &ClientPicture, sizes: &Sizes, left: f64) -> Content {
 }
 
 /// The client's latest results.
-#[doc(hidden)]
 pub fn results(label: &Label) -> Content {
     let lines = label.lines.iter().enumerate().map(|(row, line)| {
         result(

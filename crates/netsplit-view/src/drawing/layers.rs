@@ -82,7 +82,6 @@ pub struct StageContent {
 impl StageContent {
     /// Shows the data of every server of a small cluster, even where the stage has no room for it beside the server.
     /// It is for a text that may name the data. A graph, a figure or a table of logs shows it in its own way.
-    #[doc(hidden)]
     pub fn show_all_data(&mut self, run: &dyn Run, scene: &Scene, board: &Board) {
         let layout = &scene.layout;
         let has_own_way = layout.diagram().is_some() || layout.plan().is_some() || self.has_log_table();
@@ -145,7 +144,7 @@ impl StageContent {
     }
 
     /// Whether the logs are shown as one table.
-    pub fn has_log_table(&self) -> bool {
+    pub(crate) fn has_log_table(&self) -> bool {
         self.log_table != Content::Nothing
     }
 

@@ -4,11 +4,9 @@
 //!
 //! Anything needed only for interaction or screen readers (hit areas, accessible names, focus) is added by the page.
 
-#[doc(hidden)]
 pub mod chart;
 pub mod client;
 pub mod history;
-#[doc(hidden)]
 pub mod layers;
 pub mod link;
 pub mod load;

@@ -24,7 +24,6 @@ pub const fn state(status: Status) -> Option<&'static str> {
 }
 
 /// The server's outline and name.
-#[doc(hidden)]
 pub fn outline_and_name(picture: &NodePicture, facts: &NodeFacts, sizes: &Sizes) -> Vec<Content> {
     // The scale is written as an integer number of thousandths.
     let scale = ((sizes.node / BODY * 1_000.0).round() as i64).to_string();
@@ -67,7 +66,6 @@ fn line_baseline(line: usize, captions: usize, sizes: &Sizes) -> f64 {
 
 /// Everything around the outline except the stored data. `left` is the fraction remaining on the server's
 /// timer; `door` is whether a wall has a door for the server.
-#[doc(hidden)]
 pub fn surroundings(
     picture: &NodePicture,
     facts: &NodeFacts,

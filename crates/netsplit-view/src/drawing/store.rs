@@ -21,7 +21,6 @@ const PADDING: f64 = 3.0;
 const FONT_SIZE: f64 = 12.8;
 
 /// Log cells or table rows, with the middle of their upper edge at this offset from the centre of their server.
-#[doc(hidden)]
 pub fn store_at(picture: &StorePicture, facts: &NodeFacts, top: Point, cell: f64) -> Content {
     match picture {
         StorePicture::Nothing => Content::Nothing,

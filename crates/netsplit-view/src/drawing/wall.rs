@@ -58,7 +58,6 @@ pub(crate) fn placed_side(PlacedSide { lines, able, centre }: &PlacedSide) -> Bo
 }
 
 /// The labels of all sides that have found a place.
-#[doc(hidden)]
 pub fn sides(place: &WordsPlace<'_>) -> Vec<Content> {
     place.side_labels.iter().map(|side| placed_side(side).into()).collect()
 }

@@ -112,7 +112,7 @@ pub fn inside(polygon: &[Point], p: Point) -> bool {
 }
 
 /// Removes consecutive duplicate points, so that both ends of the path have a direction.
-pub fn without_repeats(path: &[Point]) -> Vec<Point> {
+pub(crate) fn without_repeats(path: &[Point]) -> Vec<Point> {
     let mut kept = path.to_vec();
     kept.dedup();
     kept
@@ -141,14 +141,14 @@ fn beyond(from: Point, end: Point) -> Point {
 
 /// Returns whether `p` is to the left of the extended polyline, looking along its direction. A
 /// self-intersecting path swaps sides at each crossing. A path without a direction has no left side.
-pub fn left_of(path: &[Point], p: Point) -> bool {
+pub(crate) fn left_of(path: &[Point], p: Point) -> bool {
     let polygon = left_region(path);
     polygon.len() > 2 && inside(&polygon, p)
 }
 
 /// The region to the left of the extended polyline. It is closed by a distant arc that runs counter-clockwise
 /// on screen from the path's end to its start.
-pub fn left_region(path: &[Point]) -> Vec<Point> {
+pub(crate) fn left_region(path: &[Point]) -> Vec<Point> {
     let mut region = extended(path);
     let (Some(&first), Some(&last)) = (region.first(), region.last()) else { return region };
     if region.len() < 4 {
@@ -166,7 +166,7 @@ pub fn left_region(path: &[Point]) -> Vec<Point> {
 }
 
 /// The smallest convex polygon around the points, clockwise on screen.
-pub fn convex_hull(points: &[Point]) -> Vec<Point> {
+pub(crate) fn convex_hull(points: &[Point]) -> Vec<Point> {
     let mut sorted = points.to_vec();
     tiny_sort::stable::sort_by(&mut sorted, |p, q| p.x.total_cmp(&q.x).then(p.y.total_cmp(&q.y)));
     sorted.dedup();

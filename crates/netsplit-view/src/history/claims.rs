@@ -23,7 +23,6 @@ pub enum Standing<'a> {
 
 impl Standing<'_> {
     /// Whether it is good or bad.
-    #[doc(hidden)]
     pub fn status(self) -> Status {
         match self {
             Self::Nothing => Status::Untested,
@@ -36,7 +35,6 @@ impl Standing<'_> {
 }
 
 /// The verdict on a whole history. The detail of a violation is its first reason.
-#[doc(hidden)]
 pub fn finding(account: &Account, what: Consistency, standing: Standing<'_>) -> Finding {
     let (mut status, mut moment, mut why) = (standing.status(), None, None);
     let title = match standing {

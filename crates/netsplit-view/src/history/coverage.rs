@@ -16,7 +16,6 @@ use crate::format;
 
 /// The operations that are checked.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Coverage<'a> {
     /// The operations, from the first of the run.
     pub rows: &'a [OpRow],
@@ -47,7 +46,6 @@ impl<'a> Coverage<'a> {
 
     /// The verdict, which names the part that it covers unless that is the whole history. A violation in a part is
     /// a violation in the whole.
-    #[doc(hidden)]
     pub fn finding(&self, account: &Account, what: Consistency, standing: Standing<'_>) -> Finding {
         let whole = claims::finding(account, what, standing);
         if !self.is_partial || whole.status == Status::Failed {

@@ -20,7 +20,6 @@ pub mod bands;
 pub mod bars;
 pub(crate) mod checked;
 pub mod claims;
-#[doc(hidden)]
 pub mod coverage;
 mod crowd;
 pub mod lanes;

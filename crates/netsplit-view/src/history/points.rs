@@ -13,7 +13,7 @@ pub fn points(history: &History, order: &[Row], until: Time) -> Vec<(Row, Time)>
 }
 
 /// Splits the order by key, because only the per-key order says anything about real time.
-pub fn by_key(history: &History, order: &[Row]) -> Vec<Vec<Row>> {
+pub(crate) fn by_key(history: &History, order: &[Row]) -> Vec<Vec<Row>> {
     let mut places = BTreeMap::new();
     let mut orders: Vec<Vec<Row>> = Vec::new();
     for row in order {

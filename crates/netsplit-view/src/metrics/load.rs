@@ -11,7 +11,6 @@ use crate::format;
 
 /// The load of one server.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct LoadRow {
     /// Identifies the server.
     pub server: NodeId,
@@ -25,7 +24,6 @@ pub struct LoadRow {
 
 /// One period. Positions and heights are per-mille.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct LoadBar {
     /// The left and right edges.
     pub x: (f64, f64),

@@ -19,7 +19,6 @@
 pub mod answers;
 pub mod asked;
 mod availability;
-#[doc(hidden)]
 pub mod charts;
 pub mod cost;
 pub mod curve;
@@ -27,13 +26,11 @@ mod distribution;
 pub mod latency;
 pub mod load;
 pub mod over_time;
-#[doc(hidden)]
 pub mod overview;
 pub mod scale;
 pub mod sides;
 pub mod spread;
 pub mod staleness;
-#[doc(hidden)]
 pub mod study;
 
 use netsplit_checkers::history::{History, Time};

@@ -15,7 +15,6 @@ use crate::history::coverage::Coverage;
 
 /// The figures for one run, or for two on a shared clock. Those that cannot be measured yet are `None`.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Overview {
     /// The elapsed time and its walls.
     pub axis: TimeAxis,

@@ -11,7 +11,6 @@ use crate::format;
 
 /// The markers on all logs.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct LogMarkers {
     /// The kinds of marker, in the protocol's order.
     pub kinds: Vec<MarkerKind>,
@@ -21,7 +20,6 @@ pub struct LogMarkers {
 
 /// A kind of marker. Each kind has its own shape.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct MarkerKind {
     /// `commit`, `match`.
     pub name: String,
@@ -31,7 +29,6 @@ pub struct MarkerKind {
 
 /// A marked position.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Marker {
     /// The server on whose log it is drawn.
     pub on: NodeId,

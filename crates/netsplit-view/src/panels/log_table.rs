@@ -47,7 +47,6 @@ pub fn log_table(run: &dyn Run, first: Option<u64>, width: usize) -> LogTable {
 }
 
 /// The names of the lists that the servers keep, in order of first appearance.
-#[doc(hidden)]
 pub fn list_names(run: &dyn Run) -> Vec<String> {
     let mut names: Vec<String> = Vec::new();
     for panel in run.topology().servers().flat_map(|id| run.node_in(id, LAST_ENTRY).panels) {
@@ -62,7 +61,6 @@ pub fn list_names(run: &dyn Run) -> Vec<String> {
 }
 
 /// Like [`log_table`], for the list with this name. Without a name, it shows each server's first log or list.
-#[doc(hidden)]
 pub fn list_table(run: &dyn Run, name: Option<&str>, first: Option<u64>, width: usize) -> LogTable {
     let servers = || run.topology().servers();
     let ends = servers().filter_map(|id| log_of(run, id, name, LAST_ENTRY));

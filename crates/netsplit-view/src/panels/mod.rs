@@ -8,6 +8,5 @@ pub mod menu;
 pub mod no_effect;
 pub mod ring;
 pub mod store_table;
-#[doc(hidden)]
 pub mod trace;
 pub mod why;

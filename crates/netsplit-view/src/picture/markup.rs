@@ -34,7 +34,7 @@ impl Tag {
     }
 
     /// Sets the opacity from 0 to 1, rounded to two decimal places. Full opacity is omitted.
-    pub fn opacity(self, share: f64) -> Self {
+    pub(crate) fn opacity(self, share: f64) -> Self {
         let hundredths = (share.clamp(0.0, 1.0) * 100.0).round() as u32;
         if hundredths == 100 { self } else { self.set("opacity", &["0.", &two(hundredths)].concat()) }
     }
@@ -72,11 +72,6 @@ impl Tag {
             Weight::Strong => tag.set("font-weight", "bold"),
             Weight::Mono => tag.set("font-family", measure::MONO),
         }
-    }
-
-    /// Adds a halo in this colour, so that lines behind the text do not touch it. LibreOffice paints it over the text.
-    pub fn rim(self, colour: &str, width: f64) -> Self {
-        self.stroke(colour, width).set("paint-order", "stroke").set("stroke-linejoin", "round")
     }
 }
 
@@ -141,7 +136,7 @@ impl Markup {
     }
 
     /// Writes measured text, condensed or stretched to exactly `width`.
-    pub fn words_within(&mut self, tag: Tag, words: &str, width: f64) {
+    pub(crate) fn words_within(&mut self, tag: Tag, words: &str, width: f64) {
         let tag = tag.num("textLength", width).set("lengthAdjust", "spacingAndGlyphs");
         self.words(tag, words);
     }

@@ -36,10 +36,8 @@ mod legend;
 pub mod markup;
 mod metrics;
 mod pen;
-#[doc(hidden)]
 pub mod sequence;
 mod stage;
-#[doc(hidden)]
 pub mod strip;
 mod style;
 mod written;
@@ -57,12 +55,10 @@ use crate::timeline::Window;
 pub use crate::svg::ink::{Role, Theme};
 pub use crate::svg::{ink, measure};
 pub use caption::Caption;
-#[doc(hidden)]
 pub use colours::Colours;
 use markup::{Markup, Tag, rect};
 
 /// The usual width of a picture for a document, in pixels. It is 180 mm, which fits on A4 and on letter paper.
-#[doc(hidden)]
 pub const PRINT_WIDTH: f64 = 680.0;
 
 /// The subject of an image: a run with its cursor, the record it was created from, and the layout.
@@ -147,7 +143,6 @@ impl Default for Options {
 
 impl Options {
     /// The usual options for an image with this link. A history has the width of a page, and keeps its link to itself.
-    #[doc(hidden)]
     pub fn for_documents(what: What, link: String) -> Self {
         let usual = Self::default();
         match what {

@@ -3,11 +3,8 @@
 //! The folders group the modules by subject, and this module exports them.
 
 mod clients;
-#[doc(hidden)]
 pub mod display;
-#[doc(hidden)]
 pub mod graph;
-#[doc(hidden)]
 pub mod logs;
 mod network;
 mod servers;
@@ -23,35 +20,28 @@ use self::scene::Scene;
 use self::wall_picture::{SideText, WallPicture};
 
 pub(crate) use clients::client_group;
-#[doc(hidden)]
 pub use clients::results;
 pub(crate) use clients::stale_reads;
-#[doc(hidden)]
 pub use network::faces;
 pub use network::flights;
 pub use network::link_picture;
 pub use network::retiming;
 pub(crate) use servers::elections;
 pub(crate) use servers::emphasis;
-#[doc(hidden)]
 pub use servers::held_values;
-#[doc(hidden)]
 pub use servers::node_labels;
 pub use servers::node_picture;
 pub(crate) use servers::voters;
 pub use space::board;
 pub use space::layout;
-#[doc(hidden)]
 pub use space::overlap;
 use space::placing;
 pub use space::regions;
 pub use space::scene;
 use walls::band;
 pub use walls::groups;
-#[doc(hidden)]
 pub use walls::sides;
 pub use walls::wall;
-#[doc(hidden)]
 pub use walls::wall_form;
 pub use walls::wall_lines;
 pub use walls::wall_picture;

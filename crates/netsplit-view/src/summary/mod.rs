@@ -22,7 +22,6 @@ use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::run::Run;
 
-#[doc(hidden)]
 pub use consistency::HistoryCheck;
 pub use requests::Requests;
 
@@ -35,7 +34,6 @@ use crate::text::leadership::in_charge;
 
 /// What has happened in a run up to its cursor.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Summary {
     /// Is it right?
     pub correctness: Answer,
@@ -49,7 +47,6 @@ pub struct Summary {
 
 /// The answer to one of the questions.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Answer {
     /// The answer itself.
     pub verdict: Finding,
@@ -79,7 +76,6 @@ impl Summary {
     }
 
     /// Sums up a run whose client history the caller checks, as the page does between frames.
-    #[doc(hidden)]
     pub fn with(run: &dyn Run, record: &RunRecord, check: Option<HistoryCheck<'_>>) -> Self {
         let (requests, availability) = availability::answer(run, &record.scenario);
         let correctness = correctness::answer(run, record, check);
@@ -107,7 +103,6 @@ impl Summary {
 
 /// The verdicts and the leader on one line, to tell branches apart. It takes at most a few milliseconds, and so may
 /// leave a history unchecked.
-#[doc(hidden)]
 pub fn outcome(run: &dyn Run, record: &RunRecord) -> Finding {
     const OPERATIONS: usize = 2_000;
     let summary = if run.history().len() <= OPERATIONS {

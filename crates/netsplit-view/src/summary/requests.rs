@@ -10,7 +10,6 @@ use crate::format;
 
 /// How requests have ended. A request includes its retries.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Requests {
     /// Answered. This includes a compare-and-set that found another value.
     pub served: u64,

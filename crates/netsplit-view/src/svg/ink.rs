@@ -91,7 +91,6 @@ const TABLE: [(Role, &str, &str, &str); 22] = [
 
 impl Role {
     /// The colour of the letters on a message. The usual one has too little contrast on grey.
-    #[doc(hidden)]
     pub fn on_message(tone: Tone) -> Self {
         if tone == Tone::Plain { Self::Stage } else { Self::OnMessage }
     }

@@ -1,12 +1,9 @@
 //! Estimates text widths, because there is no browser to measure them and an image must be identical everywhere.
 
-/// The page's typeface.
-pub const SANS: &str =
-    "ui-sans-serif, system-ui, 'Segoe UI', Roboto, 'Helvetica Neue', Arial, 'DejaVu Sans', sans-serif";
 /// The typeface of files. These three have the same widths, and every viewer knows one of them.
 pub(crate) const IN_FILES: &str = "Arial, Helvetica, 'Liberation Sans', sans-serif";
 /// The page's typeface for numbers and code.
-pub const MONO: &str =
+pub(crate) const MONO: &str =
     "ui-monospace, 'SF Mono', 'JetBrains Mono', Menlo, Consolas, 'DejaVu Sans Mono', monospace";
 
 /// The font style.

@@ -63,7 +63,7 @@ pub fn rotate(degrees: f64) -> String {
 }
 
 /// The offset from `x` that keeps centred text of this `width` inside an element that is `room` wide.
-pub fn nudge(x: f64, width: f64, room: f64) -> f64 {
+pub(crate) fn nudge(x: f64, width: f64, room: f64) -> f64 {
     const MARGIN: f64 = 6.0;
     let (left, right) = (x - width / 2.0 - MARGIN, x + width / 2.0 + MARGIN - room);
     if left < 0.0 {

@@ -127,7 +127,6 @@ fn continues_change(run: &dyn Run, index: usize) -> bool {
 }
 
 /// Like [`told`], but a crash also names the recipients of the messages that it left `unsent`.
-#[doc(hidden)]
 pub fn told_with_unsent(
     what: &Intervention,
     unsent: impl Iterator<Item = MessageId>,
@@ -179,7 +178,7 @@ fn crash(id: NodeId, kind: CrashKind) -> String {
 }
 
 /// Describes a link's behaviour, as the predicate of a sentence.
-pub fn link_words(model: &LinkModel) -> String {
+pub(crate) fn link_words(model: &LinkModel) -> String {
     let shown = |ppm: u32| (ppm > 0).then(|| format::percent(ppm));
     let mut parts = vec![say!("takes {delay}", delay = model.delay.median())];
     parts.extend(shown(model.loss_ppm).map(|share| say!("loses {share}", share)));

@@ -36,13 +36,11 @@ pub fn script(run: &dyn Run) -> Vec<ScriptLine> {
 }
 
 /// The entries that no fault rule has added. They match the unmuted entries of the run's record.
-#[doc(hidden)]
 pub fn own(run: &dyn Run) -> Vec<ScriptLine> {
     run.own_positions().filter_map(|index| line(run, index)).collect()
 }
 
 /// The last entries that fault rules have added and that are before the cursor, in order.
-#[doc(hidden)]
 pub fn of_rules(run: &dyn Run, most: usize) -> Vec<ScriptLine> {
     let added = (0..run.applied()).rev().filter(|index| run.rule_of(*index).is_some());
     let mut lines = Vec::from_iter(added.take(most).filter_map(|index| line(run, index)));
@@ -66,7 +64,6 @@ fn line(run: &dyn Run, index: usize) -> Option<ScriptLine> {
 }
 
 /// How the order at this index of the fault schedule stands at the cursor: `Done at 1.200 s.`.
-#[doc(hidden)]
 pub fn order_state(run: &dyn Run, index: usize) -> Option<String> {
     let order = &run.operator().orders()
         [run.operator().orders().binary_search_by_key(&index, |order| order.entry).ok()?];

@@ -109,7 +109,6 @@ fn passes(run: &dyn Run, event: &Event, filter: Filter) -> bool {
 }
 
 /// The text of an event with `n1` and `c1` even where nodes have names, for traces that programs read.
-#[doc(hidden)]
 pub fn text_with_ids(run: &dyn Run, event: &Event) -> String {
     let sentences: Vec<String> =
         run.notes(event.step).iter().map(|note| format::capital(&run.about().sentence(note))).collect();
@@ -215,17 +214,17 @@ pub fn timer_name(run: &dyn Run, timer: TimerName) -> &'static str {
 }
 
 /// The name of an order in the protocol's description.
-pub fn order_name(run: &dyn Run, order: OrderName) -> &'static str {
+pub(crate) fn order_name(run: &dyn Run, order: OrderName) -> &'static str {
     run.about().orders.get(usize::from(order.0)).map_or(say!("do something"), |order| order.name)
 }
 
 /// The name of a way to tamper with a message in the protocol's description.
-pub fn tamper_name(run: &dyn Run, how: TamperName) -> &'static str {
+pub(crate) fn tamper_name(run: &dyn Run, how: TamperName) -> &'static str {
     run.about().tampers.get(usize::from(how.0)).map_or(say!("change it"), |tampering| tampering.name)
 }
 
 /// Returns whether the wall set by this entry of the fault schedule already existed, in which case the entry moves it.
-pub fn wall_stood(script: &[Scheduled], index: usize) -> bool {
+pub(crate) fn wall_stood(script: &[Scheduled], index: usize) -> bool {
     let Some(Scheduled { what: Intervention::SetWall(id, _), .. }) = script.get(index) else { return false };
     let earlier = script[..index].iter().rev().find_map(|entry| match &entry.what {
         Intervention::SetWall(other, _) if other == id => Some(true),

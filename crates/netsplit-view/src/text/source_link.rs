@@ -2,7 +2,6 @@
 
 /// A web page that a summary cites.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SourceLink<'a> {
     /// An https address.
     pub address: &'a str,

@@ -1,6 +1,5 @@
 //! The timeline: marks, faults as bands, and the mapping from time to position.
 
-#[doc(hidden)]
 pub mod outages;
 
 use netsplit_sim::describe::Mark;

@@ -8,7 +8,7 @@ use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
 use netsplit_view::causality::cone::{Cone, Influence};
 
-pub fn check(name: &str, run: &dyn Run) {
+pub(crate) fn check(name: &str, run: &dyn Run) {
     let edges = edges(run);
     for step in spread((1..edges.len() as u64).step_by(37)) {
         let cone = Cone::of(run, Step(step)).expect("it is kept");
@@ -64,7 +64,7 @@ fn past_by_hand(edges: &[Vec<u64>], step: u64) -> BTreeSet<u64> {
     (0..).zip(is_past).filter_map(|(step, is_past)| is_past.then_some(step)).collect()
 }
 
-pub fn in_past(run: &dyn Run, cone: &Cone) -> BTreeSet<u64> {
+pub(crate) fn in_past(run: &dyn Run, cone: &Cone) -> BTreeSet<u64> {
     let past = |event: &&Event| cone.event(run, event) == Influence::Past;
     run.known_events().filter(past).map(|event| event.step.0).collect()
 }

@@ -1,9 +1,9 @@
 //! What holds for the view models of any run. `tests/gallery.rs` at the top of the repository includes this module,
 //! and checks every scenario with it.
 
-pub mod cone;
-pub mod spacetime;
-pub mod svg;
+pub(crate) mod cone;
+pub(crate) mod spacetime;
+pub(crate) mod svg;
 mod text;
 
 use std::collections::BTreeSet;
@@ -15,7 +15,7 @@ use netsplit_view::picture::Theme;
 use netsplit_view::stage::layout::Layout;
 
 /// Plays a run from its start to its end, and checks what is shown at several moments on the way.
-pub fn check_while_playing(name: &str, record: &RunRecord, run: &mut dyn Run) {
+pub(crate) fn check_while_playing(name: &str, record: &RunRecord, run: &mut dyn Run) {
     let end = run.until();
     let share = |percent: u64| SimTime(end.0 * percent / 100);
     let pictured = [0, 3, 30, 70, 100].map(share);
@@ -35,7 +35,7 @@ pub fn check_while_playing(name: &str, record: &RunRecord, run: &mut dyn Run) {
 }
 
 /// Checks what is shown about the past of a run whose cursor is at its end. It moves the cursor.
-pub fn check_played(name: &str, record: &RunRecord, run: &mut dyn Run) {
+pub(crate) fn check_played(name: &str, record: &RunRecord, run: &mut dyn Run) {
     text::check_events(name, run);
     text::check_violation(name, record, run);
     run.seek(SimTime::from_millis(900)).expect("it was there");

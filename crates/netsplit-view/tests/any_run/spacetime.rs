@@ -18,7 +18,7 @@ use netsplit_view::timeline::Window;
 /// arrived.
 type Journeys = BTreeMap<MessageId, (SimTime, SimTime, bool)>;
 
-pub fn check(name: &str, run: &dyn Run, layout: &Layout, script: &[Entry]) {
+pub(crate) fn check(name: &str, run: &dyn Run, layout: &Layout, script: &[Entry]) {
     let draw = |view: &View| space_time(run, view, layout, script);
     let journeys = journeys(run);
     for window in windows(run) {
@@ -40,7 +40,7 @@ pub fn check(name: &str, run: &dyn Run, layout: &Layout, script: &[Entry]) {
 }
 
 /// Both wide and narrow windows: a message may be in flight for the whole of a narrow one.
-pub fn windows(run: &dyn Run) -> impl Iterator<Item = Window> + use<> {
+pub(crate) fn windows(run: &dyn Run) -> impl Iterator<Item = Window> + use<> {
     let starts = spread((0..run.until().0 / 1_000_000).step_by(370));
     let spans = starts.into_iter().flat_map(|from| [(from, from + 260), (from + 113, from + 118)]);
     spans.map(|(from, to)| Window { from: SimTime::from_millis(from), to: SimTime::from_millis(to) })

@@ -4,9 +4,9 @@ use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_sim::run::Run;
 use netsplit_view::picture::{Caption, Options, Subject, Theme, What, svg};
 
-pub const ALL: [What; 4] = [What::Stage, What::Diagram, What::History, What::Metrics];
+pub(crate) const ALL: [What; 4] = [What::Stage, What::Diagram, What::History, What::Metrics];
 
-pub fn check(name: &str, record: &RunRecord, run: &dyn Run, theme: Theme) {
+pub(crate) fn check(name: &str, record: &RunRecord, run: &dyn Run, theme: Theme) {
     let subject = Subject::new(record, run);
     for what in ALL {
         stands_alone(&svg(&subject, what, &captioned(theme)), &format!("{name}: {what:?}"));
@@ -14,13 +14,13 @@ pub fn check(name: &str, record: &RunRecord, run: &dyn Run, theme: Theme) {
     stands_alone(&svg(&subject, What::Stage, &Options::thumbnail(Theme::Dark)), name);
 }
 
-pub fn captioned(theme: Theme) -> Options {
+pub(crate) fn captioned(theme: Theme) -> Options {
     let link = "https://example.org/#scenario=a/b&step=3".to_owned();
     Options { theme, caption: Some(Caption::new(link)), ..Options::default() }
 }
 
 /// Asserts that the image is well-formed and has no script, style sheet, names, URLs or invalid numbers.
-pub fn stands_alone(picture: &str, name: &str) {
+pub(crate) fn stands_alone(picture: &str, name: &str) {
     let document = roxmltree::Document::parse(picture).unwrap_or_else(|error| panic!("{name}: {error}"));
     for node in document.descendants().filter(roxmltree::Node::is_element) {
         let tag = node.tag_name();

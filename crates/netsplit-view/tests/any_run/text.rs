@@ -14,7 +14,7 @@ use netsplit_view::summary::{Status, Summary};
 use netsplit_view::text::sentence::{Filter, event_lines};
 
 /// The stage has every wall, and its text has every node.
-pub fn check_stage(name: &str, record: &RunRecord, run: &dyn Run, layout: Layout) {
+pub(super) fn check_stage(name: &str, record: &RunRecord, run: &dyn Run, layout: Layout) {
     let sketches = sketches_at(&record.script, run.applied());
     let picture = stage(run, &Scene { layout, sketches, size: StageSize::default() });
     assert_eq!(describe_state(run, &picture).nodes.len(), run.topology().len(), "{name}");
@@ -22,7 +22,7 @@ pub fn check_stage(name: &str, record: &RunRecord, run: &dyn Run, layout: Layout
 }
 
 /// Every question that is offered has an answer in whole sentences.
-pub fn check_explanations(name: &str, run: &dyn Run) {
+pub(super) fn check_explanations(name: &str, run: &dyn Run) {
     let mut flights = Vec::new();
     run.flights(&mut flights);
     let nodes = run.topology().everyone().map(Selection::Node);
@@ -42,7 +42,7 @@ pub fn check_explanations(name: &str, run: &dyn Run) {
 }
 
 /// Every event has whole sentences.
-pub fn check_events(name: &str, run: &dyn Run) {
+pub(super) fn check_events(name: &str, run: &dyn Run) {
     for line in event_lines(run, Filter::All, usize::MAX) {
         let whole = line.text.ends_with('.') && !line.text.contains('{') && !line.text.contains("  ");
         assert!(whole, "{name} step {}: {}", line.step.0, line.text);
@@ -50,7 +50,7 @@ pub fn check_events(name: &str, run: &dyn Run) {
 }
 
 /// The first violated property is announced at once, and fails the verdict from then on but not before.
-pub fn check_violation(name: &str, record: &RunRecord, run: &mut dyn Run) {
+pub(super) fn check_violation(name: &str, record: &RunRecord, run: &mut dyn Run) {
     let Some((moment, violation)) = run.violations().first().copied() else { return };
     let title = format!(
         "“{}” violated at {}",

@@ -20,7 +20,7 @@ use netsplit_view::stage::scene::{Scene, Sketches};
 use netsplit_view::stage::wall;
 
 /// A run and its scene.
-pub struct Story {
+pub(super) struct Story {
     pub record: RunRecord,
     pub run: Box<dyn Run>,
     pub scene: Scene,
@@ -28,12 +28,12 @@ pub struct Story {
 
 /// Five servers and two clients with workloads, at the start of the run. These tests have their own document,
 /// so that changes to the gallery do not affect them.
-pub fn beginning() -> Story {
+pub(super) fn beginning() -> Story {
     opened(include_str!("scenario.json"))
 }
 
 /// A scenario of the gallery, at its start.
-pub fn of_gallery(path: &str) -> Story {
+pub(super) fn of_gallery(path: &str) -> Story {
     of_record(&find(path).expect("it is in the gallery").record().expect("it is well-formed"))
 }
 
@@ -41,7 +41,7 @@ fn opened(document: &str) -> Story {
     of_record(&RunRecord::from_json(document).expect("it is well-formed"))
 }
 
-pub fn of_record(record: &RunRecord) -> Story {
+pub(super) fn of_record(record: &RunRecord) -> Story {
     let homes: Vec<_> = record.scenario.clients.iter().map(|client| client.home).collect();
     let run = open(record).expect("it opens");
     let layout = Layout::new(run.topology(), &homes);
@@ -53,14 +53,14 @@ pub fn of_record(record: &RunRecord) -> Story {
 }
 
 /// The run right after the first mark of a kind.
-pub fn first(mark: Mark) -> Story {
+pub(super) fn first(mark: Mark) -> Story {
     let mut story = beginning();
     story.go_to(mark, 1);
     story
 }
 
 /// The first leader is walled off with one neighbour, and the others have elected a new one.
-pub fn walled_off() -> Story {
+pub(super) fn walled_off() -> Story {
     let mut story = first(Mark::Election);
     story.pass(500);
     let sketch = story.wall_off_leader();
@@ -93,7 +93,7 @@ fn never_two_leaders(nodes) { nodes.filter(|node| node.role == "leader").len() >
 
 /// A script in which n2 votes for n1, crashes, restarts and votes for n3, played until both lead. In between,
 /// n4, which takes no part, crashes and restarts too.
-pub fn two_leaders() -> Story {
+pub(super) fn two_leaders() -> Story {
     let faults = r#"[
         { "at": "200ms", "do": { "crash": "n2" } }, { "at": "300ms", "do": { "restart": "n2" } },
         { "at": "350ms", "do": { "crash": "n4" } }, { "at": "400ms", "do": { "restart": "n4" } }
@@ -108,13 +108,13 @@ pub fn two_leaders() -> Story {
 
 impl Story {
     /// Advances time.
-    pub fn pass(&mut self, millis: u64) {
+    pub(super) fn pass(&mut self, millis: u64) {
         let target = self.run.now() + SimDuration::from_millis(millis);
         self.run.seek(target).expect("time passes");
     }
 
     /// Steps until the run has `count` marks of a kind.
-    pub fn go_to(&mut self, mark: Mark, count: usize) {
+    pub(super) fn go_to(&mut self, mark: Mark, count: usize) {
         while self.marks(mark) < count {
             assert!(self.run.now() < self.run.until(), "no {} number {count}", mark.name());
             self.run.step_forward().expect("it steps");
@@ -122,18 +122,18 @@ impl Story {
     }
 
     /// Applies an intervention.
-    pub fn does(&mut self, what: Intervention) {
+    pub(super) fn does(&mut self, what: Intervention) {
         self.run.intervene(what).expect("it can be part of the run");
     }
 
     /// Makes a client send a write request.
-    pub fn write(&mut self, client: u16, number: i64, via: Option<NodeId>) {
+    pub(super) fn write(&mut self, client: u16, number: i64, via: Option<NodeId>) {
         let operation = Operation::write(0, number);
         self.does(Intervention::Request { client: NodeId::client(client), operation, via });
     }
 
     /// The leader: the first server whose role is the one that an election confers.
-    pub fn leader(&self) -> NodeId {
+    pub(super) fn leader(&self) -> NodeId {
         let leads = |id: &NodeId| {
             let role = self.run.node(*id).role;
             self.run.about().roles[usize::from(role)].tone == netsplit_sim::describe::Tone::Lead
@@ -142,7 +142,7 @@ impl Story {
     }
 
     /// Raises a wall.
-    pub fn raise(&mut self, sketch: Sketch, cuts: BTreeSet<Link>) -> WallId {
+    pub(super) fn raise(&mut self, sketch: Sketch, cuts: BTreeSet<Link>) -> WallId {
         let id = wall::next_id(&*self.run, &self.scene.sketches);
         self.scene.sketches.insert(id, sketch);
         self.does(Intervention::SetWall(id, cuts));
@@ -173,7 +173,7 @@ impl Story {
 
 impl Story {
     /// What the stage draws at the cursor.
-    pub fn content(&self) -> StageContent {
+    pub(super) fn content(&self) -> StageContent {
         let board = Board::new(1_000.0, 600.0);
         StageContent::new(&*self.run, &self.record.scenario, &self.scene, (&board, None), None)
     }

@@ -13,7 +13,7 @@ use netsplit_view::panels::why::{Offer, Why, WhySubject, told, why};
 use super::stories;
 
 /// A gallery scenario, played to this millisecond.
-pub fn story(path: &str, millis: u64) -> Box<dyn Run> {
+pub(super) fn story(path: &str, millis: u64) -> Box<dyn Run> {
     let record = find(path).expect("it is in the gallery").record().expect("it is well-formed");
     let mut run = open(&record).expect("it opens");
     run.seek(SimTime::from_millis(millis)).expect("it runs");
@@ -32,7 +32,7 @@ fn last_timer(run: &dyn Run, node: NodeId) -> Step {
     run.past().rev().find(|event| at(&event.kind)).expect("there is one").step
 }
 
-pub fn sentences(told: &[Sentence]) -> String {
+pub(super) fn sentences(told: &[Sentence]) -> String {
     told.iter().map(|sentence| format!("  - {}\n", shown(sentence))).collect()
 }
 

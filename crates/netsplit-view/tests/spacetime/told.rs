@@ -16,13 +16,13 @@ use netsplit_view::stage::layout::Layout;
 use netsplit_view::timeline::Window;
 
 /// A gallery scenario, played to its end, with the cursor moved back to `cursor`.
-pub struct PlayedScenario {
+pub(super) struct PlayedScenario {
     pub run: Box<dyn Run>,
     pub layout: Layout,
     pub script: Vec<Entry>,
 }
 
-pub fn gallery_story(path: &str, cursor: u64) -> PlayedScenario {
+pub(super) fn gallery_story(path: &str, cursor: u64) -> PlayedScenario {
     let record = gallery::find(path).expect("it is in the gallery").record().expect("it is well-formed");
     let mut run = open(&record).expect("it opens");
     run.seek(run.until()).expect("it runs");
@@ -31,19 +31,19 @@ pub fn gallery_story(path: &str, cursor: u64) -> PlayedScenario {
     PlayedScenario { layout: Layout::new(run.topology(), &homes), run, script: record.script }
 }
 
-pub fn window(from: u64, to: u64) -> Window {
+pub(super) fn window(from: u64, to: u64) -> Window {
     Window { from: SimTime::from_millis(from), to: SimTime::from_millis(to) }
 }
 
 impl PlayedScenario {
-    pub fn picture(&self, view: &View) -> SpaceTime {
+    pub(super) fn picture(&self, view: &View) -> SpaceTime {
         space_time(&*self.run, view, &self.layout, &self.script)
     }
 }
 
 /// A run with every kind of message ending: the network loses and duplicates some, one is dropped, one
 /// duplicated, one re-timed, a wall holds some, one server is paused for a while and one crashes.
-pub fn troubled() -> PlayedScenario {
+pub(super) fn troubled() -> PlayedScenario {
     let found = gallery::find("raft/minority-leader").expect("it is in the gallery");
     let mut record = found.record().expect("it is well-formed");
     record.script.clear();
@@ -80,7 +80,7 @@ pub fn troubled() -> PlayedScenario {
 }
 
 /// A wall is raised when messages are more than halfway along their links, so that they are already past it.
-pub fn cut_late() -> PlayedScenario {
+pub(super) fn cut_late() -> PlayedScenario {
     let mut told = gallery_story("raft/minority-leader", 620);
     let everyone: Vec<NodeId> = told.run.topology().servers().skip(1).collect();
     let cuts = everyone.iter().map(|other| Link::new(NodeId::server(0), *other)).collect();
@@ -90,7 +90,7 @@ pub fn cut_late() -> PlayedScenario {
 }
 
 /// A run of a few thousand events, of which only those near the cursor are retained.
-pub fn forgetful(until: u64, cursor: u64) -> PlayedScenario {
+pub(super) fn forgetful(until: u64, cursor: u64) -> PlayedScenario {
     let found = gallery::find(gallery::FIRST).expect("it is in the gallery");
     let mut record = found.record().expect("it is well-formed");
     record.scenario.until = SimTime::from_millis(until);

@@ -120,7 +120,7 @@ fn location() -> Option<web_sys::Location> {
 
 /// Calls a function of `window.netsplit`, which is defined outside the module. Does nothing if that object is
 /// missing, because tests mount the page without it.
-pub fn call_outside(name: &str, argument: &str) {
+pub(crate) fn call_outside(name: &str, argument: &str) {
     let host =
         web_sys::window().and_then(|window| Reflect::get(&window, &JsValue::from_str("netsplit")).ok());
     let Some(host) = host.filter(JsValue::is_object) else { return };

@@ -42,7 +42,7 @@ fn take(text: &str) {
 
 /// The notice for a user whose translations failed to load. It is hard-coded in that language, because no
 /// table is available.
-pub fn apology() -> Option<String> {
+pub(crate) fn apology() -> Option<String> {
     let told =
         "Die deutschen Texte kamen nicht an, deshalb spricht die Seite Englisch. Zum Wiederholen neu laden.";
     MISSED.get().then(|| told.to_owned())
@@ -70,7 +70,7 @@ pub fn other() -> Option<Other> {
 }
 
 /// Reloads the page in another language, with this fragment.
-pub fn switch_to(other: Other, fragment: &str) {
+pub(crate) fn switch_to(other: Other, fragment: &str) {
     address::visit(&with_language(&address::query(), other.code), fragment);
 }
 

@@ -22,12 +22,12 @@ use wasm_bindgen::JsCast;
 use web_sys::{Document, HtmlDialogElement, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition, Url};
 
 /// A random seed that is short enough to read aloud.
-pub fn fresh_seed() -> u64 {
+pub(crate) fn fresh_seed() -> u64 {
     (js_sys::Math::random() * 1e6) as u64
 }
 
 /// Shows or hides the loading indicator at the top of the page.
-pub fn set_busy(is_busy: bool) {
+pub(crate) fn set_busy(is_busy: bool) {
     if let Some(body) = document().and_then(|document| document.body()) {
         // Setting this attribute cannot fail.
         let _set = body.set_attribute("aria-busy", if is_busy { "true" } else { "false" });
@@ -44,12 +44,12 @@ pub fn document() -> Option<Document> {
 }
 
 /// Whether a physical keyboard is likely. On a touch screen, focusing a text box would open a keyboard over the page.
-pub fn has_keys() -> bool {
+pub(crate) fn has_keys() -> bool {
     !matches("(pointer: coarse)")
 }
 
 /// Shows the dialog that was just put into the document, and gives a new popover the focus.
-pub fn show_dialog() {
+pub(crate) fn show_dialog() {
     let found = |selector| document().and_then(|document| document.query_selector(selector).ok().flatten());
     if let Some(dialog) = found("dialog.modal:not([open])") {
         // Showing a dialog that is already open fails, which is harmless.
@@ -63,7 +63,7 @@ pub fn show_dialog() {
 }
 
 /// Scrolls as little as needed to make the element with this id visible.
-pub fn bring_into_view(id: &str) {
+pub(crate) fn bring_into_view(id: &str) {
     if let Some(element) = document().and_then(|document| document.get_element_by_id(id)) {
         let options = ScrollIntoViewOptions::new();
         options.set_block(ScrollLogicalPosition::Nearest);
@@ -77,7 +77,7 @@ pub(crate) fn meta(name: &str) -> Option<String> {
 }
 
 /// Loads the editor for protocol scripts, which is a separate file. Without it, scripts appear in a plain text box.
-pub fn bring_editor() {
+pub(crate) fn bring_editor() {
     const ID: &str = "editor";
     let Some(document) = document().filter(|document| document.get_element_by_id(ID).is_none()) else {
         return;
@@ -100,7 +100,7 @@ pub fn close_dialog() {
 }
 
 /// Sets the window title from the run that is shown.
-pub fn set_title(run: &str) {
+pub(crate) fn set_title(run: &str) {
     // Browsers trim a leading space before the dash, so the title would never compare equal.
     let title = if run.is_empty() { "Netsplit".to_owned() } else { say!("{run} – Netsplit", run) };
     if let Some(document) = document()
@@ -111,7 +111,7 @@ pub fn set_title(run: &str) {
 }
 
 /// Declares the language of the page, for screen readers, hyphenation and translation tools.
-pub fn set_language(code: &str) {
+pub(crate) fn set_language(code: &str) {
     if let Some(root) = document().and_then(|document| document.document_element()) {
         // Setting this attribute cannot fail.
         let _set = root.set_attribute("lang", code);

@@ -9,7 +9,7 @@ use wasm_bindgen::JsValue;
 use super::address;
 
 /// Makes every panic show the overlay, and gives tests a way to cause one.
-pub fn catch_panics() {
+pub(crate) fn catch_panics() {
     // Set through Yew, which would otherwise replace a hook that it does not know with its own.
     yew::set_custom_panic_hook(Box::new(|info: &PanicHookInfo<'_>| {
         address::call_outside("fail", &info.to_string());

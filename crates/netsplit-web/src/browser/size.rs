@@ -7,7 +7,7 @@ use yew::prelude::{NodeRef, UseStateHandle, hook, use_effect_with, use_state_eq}
 
 /// Returns the element's width and height in pixels, once they are known.
 #[hook]
-pub fn use_size(node: &NodeRef) -> Option<(f64, f64)> {
+pub(crate) fn use_size(node: &NodeRef) -> Option<(f64, f64)> {
     let size = use_state_eq(|| None);
     {
         let size = size.clone();

@@ -42,7 +42,7 @@ impl Host {
     }
 
     /// Returns the focus to the host.
-    pub fn take_focus(&self) {
+    pub(crate) fn take_focus(&self) {
         // A browser may keep the focus here until the user clicks elsewhere.
         let _taken = self.window.focus();
     }

@@ -64,7 +64,7 @@ fn not_opened(name: &str, reason: NotText) -> Msg {
 }
 
 /// Reads a chosen file and opens it: a document, or a history of client operations.
-pub fn read_file(app: &AppHandle, file: web_sys::File) {
+pub(crate) fn read_file(app: &AppHandle, file: web_sys::File) {
     let app = app.clone();
     wasm_bindgen_futures::spawn_local(async move {
         match text_of(&file).await {
@@ -76,7 +76,7 @@ pub fn read_file(app: &AppHandle, file: web_sys::File) {
 }
 
 /// Opens dropped or chosen files. Several are a class's work, and so is anything while a class is being graded.
-pub fn read_files(app: &AppHandle, list: &web_sys::FileList) {
+pub(crate) fn read_files(app: &AppHandle, list: &web_sys::FileList) {
     let mut files = Vec::from_iter((0..list.length()).filter_map(|index| list.get(index)));
     let is_grading = app.read(|model| matches!(model.ui().dialog, Some(Dialog::Grading(_))));
     if is_grading || files.len() > 1 {
@@ -113,7 +113,7 @@ async fn text_of_class(file: &web_sys::File) -> Result<String, String> {
 }
 
 /// Detects the format of a text and opens it.
-pub fn open_text(app: AppHandle, name: Option<String>, text: String) {
+pub(crate) fn open_text(app: AppHandle, name: Option<String>, text: String) {
     loading::when_possible(move || {
         (ANALYSIS.get()?.recognise)(name.as_deref(), &text).map(|msg| app.send(msg))
     });

@@ -28,7 +28,7 @@ impl PictureCanvas {
     }
 
     /// A canvas for video frames; common codecs require even dimensions.
-    pub fn for_films() -> Result<Self, JsValue> {
+    pub(crate) fn for_films() -> Result<Self, JsValue> {
         Ok(Self { grain: 2.0, ..Self::new()? })
     }
 

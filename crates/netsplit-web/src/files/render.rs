@@ -132,7 +132,7 @@ pub fn name(kind: Kind) -> &'static str {
 }
 
 /// The theme that the page shows now.
-pub fn shown_theme() -> Theme {
+pub(crate) fn shown_theme() -> Theme {
     let root = browser::document().and_then(|document| document.document_element());
     let name = root.and_then(|root| root.get_attribute("data-theme"));
     name.and_then(|name| Theme::named(&name)).unwrap_or(Theme::Dark)

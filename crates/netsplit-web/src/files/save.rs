@@ -24,7 +24,7 @@ pub fn text(app: &AppHandle, name: &str, text: &str, kind: &str) {
 }
 
 /// Offers a picture or a film as a download.
-pub fn binary(app: &AppHandle, name: &str, blob: &Blob) {
+pub(crate) fn binary(app: &AppHandle, name: &str, blob: &Blob) {
     if offer(name, blob).is_err() || browser::is_framed() {
         app.send(Msg::OpenDialog(Dialog::Unsaved { name: name.to_owned(), text: None }));
     }

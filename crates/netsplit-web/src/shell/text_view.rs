@@ -16,7 +16,7 @@ use crate::state::stage_contract::Side;
 const EVENTS: usize = 20;
 
 /// Renders the text alternative to the stage, or to both stages when comparing.
-pub fn text_view(model: &Model) -> Html {
+pub(crate) fn text_view(model: &Model) -> Html {
     // The run of a question only stands in, and its picture has a description of its own.
     if model.shows_question() {
         return Html::default();

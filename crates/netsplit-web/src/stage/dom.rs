@@ -9,7 +9,7 @@ use super::input::grip_name::GripName;
 use crate::browser::window;
 
 /// The grip that an event happened on.
-pub fn grip_of_event(event: &Event) -> Option<GripName> {
+pub(crate) fn grip_of_event(event: &Event) -> Option<GripName> {
     grip_of_target(event.target())
 }
 
@@ -61,7 +61,7 @@ pub fn focus(root: &NodeRef, grip: GripName) {
 }
 
 /// Whether no element has the focus.
-pub fn is_focus_lost() -> bool {
+pub(crate) fn is_focus_lost() -> bool {
     let focus = crate::browser::document().and_then(|document| document.active_element());
     focus.is_none_or(|element| element.tag_name() == "BODY")
 }

@@ -51,7 +51,7 @@ impl Icon {
 }
 
 /// An icon `size` pixels square, hidden from screen readers because its name is shown beside it.
-pub fn glyph(icon: Icon, size: u32) -> Html {
+pub(crate) fn glyph(icon: Icon, size: u32) -> Html {
     let size = size.to_string();
     html! {
         <svg class="glyph" width={size.clone()} height={size} viewBox="0 0 24 24" fill="none" stroke="currentColor"

@@ -30,7 +30,7 @@ pub enum Corner {
 const ROOM: (f64, f64) = (190.0, 200.0);
 
 /// A corner without nodes; `None` if the stage is crowded.
-pub fn free_corner(layout: &Layout, board: &Board) -> Option<Corner> {
+pub(crate) fn free_corner(layout: &Layout, board: &Board) -> Option<Corner> {
     let width = ROOM.0.min(board.element.width * 0.4);
     let places = layout.topology().everyone().map(|id| board.to_px(layout.at(id)));
     let reserved = layout.reserved().iter().map(|area| board.origin + area.corner);

@@ -30,7 +30,7 @@ pub struct MenuProps {
 
 /// A context menu.
 #[component]
-pub fn MenuView(props: &MenuProps) -> Html {
+pub(crate) fn MenuView(props: &MenuProps) -> Html {
     let (list, wants_all) = (use_node_ref(), use_state(|| false));
     {
         let list = list.clone();

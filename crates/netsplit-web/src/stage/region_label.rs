@@ -16,7 +16,7 @@ const WIDE: f64 = 200.0;
 const LIFT: f64 = 12.0;
 
 /// Renders the labels of all regions.
-pub fn labels(controller: &StageController) -> Html {
+pub(super) fn labels(controller: &StageController) -> Html {
     let Some(regions) = controller.scene.layout.regions() else { return Html::default() };
     (0..regions.0.len()).map(|position| label(controller, regions, position)).collect()
 }

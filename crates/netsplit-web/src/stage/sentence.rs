@@ -17,7 +17,7 @@ use crate::state::stage_contract::Side;
 use crate::state::story::played_in;
 
 /// How long a sentence stays while the run plays, in milliseconds of real time.
-pub const READING_MS: f64 = 2_500.0;
+pub(crate) const READING_MS: f64 = 2_500.0;
 /// A planned fault replaces a sentence after this time, so that the words follow the picture.
 const GLANCE_MS: f64 = 1_000.0;
 /// How long a summary stays for each byte of its text, which is about one letter.

@@ -44,7 +44,7 @@ pub struct LabelProps {
 }
 
 /// Renders the label.
-pub fn wall_label(props: &LabelProps) -> Html {
+pub(crate) fn wall_label(props: &LabelProps) -> Html {
     let action = |action| {
         let (id, emit) = (props.id, props.on_action.clone());
         Callback::from(move |_| emit.emit((id, action)))

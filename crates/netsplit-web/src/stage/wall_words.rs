@@ -59,7 +59,7 @@ struct Input {
 
 /// The words of a stage.
 #[hook]
-pub fn use_wall_words(
+pub(crate) fn use_wall_words(
     controller: &StageController,
     content: &StageContent,
     look: &GesturePreview,

@@ -37,7 +37,7 @@ pub fn keep(app: &AppHandle) {
 }
 
 /// Switches to the waiting version, and reopens the link that this version refused, or else the run at its cursor.
-pub fn renew(app: &AppHandle) {
+pub(crate) fn renew(app: &AppHandle) {
     let refused = app.read(|model| model.ui().refused_link().map(str::to_owned));
     let fragment = refused.or_else(|| app.fragment().ok()).unwrap_or_else(address::fragment);
     let Some(workers) = workers() else { return reopen(&fragment) };

@@ -88,7 +88,7 @@ impl Panel {
     }
 
     /// Every panel, in the order of the tabs.
-    pub fn in_tab_order() -> impl Iterator<Item = Self> {
+    pub(crate) fn in_tab_order() -> impl Iterator<Item = Self> {
         let group = |is_first| {
             Self::ALL.iter().copied().filter(move |panel| (panel.row().offered == Offered::First) == is_first)
         };
@@ -111,7 +111,7 @@ impl Panel {
     }
 
     /// Whether a closed sheet offers it.
-    pub fn is_main(self, has_load: bool) -> bool {
+    pub(crate) fn is_main(self, has_load: bool) -> bool {
         match self.row().offered {
             Offered::First | Offered::Always => true,
             Offered::WithLoad => has_load,
@@ -126,7 +126,7 @@ impl Panel {
     }
 
     /// The id of its tab.
-    pub fn tab_id(self) -> String {
+    pub(crate) fn tab_id(self) -> String {
         ["tab-", self.name()].concat()
     }
 }

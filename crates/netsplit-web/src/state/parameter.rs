@@ -8,7 +8,7 @@ use netsplit_words::say;
 use super::decimal;
 
 /// Nanoseconds are shown and entered as milliseconds with six decimal places.
-pub const MILLIS: u32 = 6;
+pub(crate) const MILLIS: u32 = 6;
 
 /// The parameter's value in a scenario.
 pub fn value(param: &Param, scenario: &Scenario) -> ParamValue {
@@ -30,12 +30,12 @@ pub fn labelled(param: &Param, value: &ParamValue) -> String {
 }
 
 /// The name of an option as words: `read index`.
-pub fn option_label(name: &str) -> String {
+pub(crate) fn option_label(name: &str) -> String {
     name.replace('_', " ")
 }
 
 /// A value with its unit: `150 ms`.
-pub fn format_value(kind: &ParamKind, value: &ParamValue) -> String {
+pub(crate) fn format_value(kind: &ParamKind, value: &ParamValue) -> String {
     match (kind, value) {
         (ParamKind::Duration { .. }, ParamValue::Number(nanos)) => {
             [&decimal::format_decimal(*nanos, MILLIS), " ms"].concat()

@@ -99,7 +99,7 @@ impl Playback {
     }
 
     /// The real time for which this run has played, in milliseconds.
-    pub fn played_ms(&self) -> f64 {
+    pub(crate) fn played_ms(&self) -> f64 {
         self.played_ms
     }
 
@@ -133,13 +133,13 @@ impl Playback {
     }
 
     /// Plays up to this time.
-    pub fn play_to(&mut self, stop: SimTime) {
+    pub(crate) fn play_to(&mut self, stop: SimTime) {
         self.go(Drive::Play);
         self.stop = Some(stop);
     }
 
     /// Plays up to this time, which is `stretch` ahead, fast enough for a waiting user.
-    pub fn hurry_to(&mut self, stop: SimTime, stretch: SimDuration) {
+    pub(crate) fn hurry_to(&mut self, stop: SimTime, stretch: SimDuration) {
         self.play_to(stop);
         self.hurry = Speed(u32::try_from(stretch.0 / LONGEST_WAIT_MS).unwrap_or(u32::MAX));
     }

@@ -116,7 +116,7 @@ impl AppHandle {
 
     /// Registers a painter. It is called on every animation frame while the run plays, and after
     /// every change of the model while it does not. It must not touch the component tree.
-    pub fn on_frame(&self, paint: impl Fn(&Model, Redraw) + 'static) -> Painter {
+    pub(crate) fn on_frame(&self, paint: impl Fn(&Model, Redraw) + 'static) -> Painter {
         let mut painters = self.shared.painters.borrow_mut();
         let id = painters.last().map_or(0, |slot| slot.id + 1);
         painters.push(Slot { id, paint: Rc::new(paint) });

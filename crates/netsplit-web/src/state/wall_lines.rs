@@ -10,7 +10,7 @@ use netsplit_view::stage::layout::Layout;
 use netsplit_view::stage::{groups, wall};
 
 /// Adds a drawing to each wall that has none, if a line can separate exactly its sides.
-pub fn with_wall_lines(mut record: RunRecord) -> RunRecord {
+pub(crate) fn with_wall_lines(mut record: RunRecord) -> RunRecord {
     let layout = Layout::of(&record);
     let is_sequence = record.scenario.extension.sequence.is_some();
     for entry in &mut record.script {
@@ -35,7 +35,7 @@ fn sketch_with_clients_at_home(cuts: &BTreeSet<Link>, layout: &Layout) -> Option
 }
 
 /// A line that cuts exactly these links in the current layout, if there is one.
-pub fn sketch(cuts: &BTreeSet<Link>, layout: &Layout) -> Option<Sketch> {
+pub(super) fn sketch(cuts: &BTreeSet<Link>, layout: &Layout) -> Option<Sketch> {
     // A server's links reveal the whole other side; a client has no links to other clients.
     let first = cuts.iter().find(|link| !link.from.is_client())?.from;
     let across = |id: NodeId| cuts.contains(&Link::new(first, id)) || cuts.contains(&Link::new(id, first));

@@ -84,7 +84,7 @@ impl TransportProps {
 
 /// The transport. It is a component so that marks and bands are not redrawn on every frame.
 #[component]
-pub fn Transport(props: &TransportProps) -> Html {
+pub(crate) fn Transport(props: &TransportProps) -> Html {
     let dragged = use_mut_ref(Default::default);
     let (layout, is_full) = (&props.layout, !props.basic);
     let has_details = layout.shows(Part::Details);

@@ -18,7 +18,7 @@ pub(crate) fn write_protocol(app: &AppHandle, style: ButtonStyle) -> Html {
 }
 
 /// Opens this moment in the other language.
-pub fn language_switch(app: &AppHandle, class: &'static str) -> Html {
+pub(crate) fn language_switch(app: &AppHandle, class: &'static str) -> Html {
     let Some(other) = language::other() else { return Html::default() };
     let app = app.clone();
     let onclick = move |_: MouseEvent| {

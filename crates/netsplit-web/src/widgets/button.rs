@@ -32,12 +32,12 @@ pub fn button(look: ButtonStyle, words: &'static str, onclick: Callback<MouseEve
 }
 
 /// An icon-only button. Its name is exposed to screen readers and shown as a tooltip.
-pub fn icon_button(icon: Icon, name: &'static str, onclick: Callback<MouseEvent>) -> Html {
+pub(crate) fn icon_button(icon: Icon, name: &'static str, onclick: Callback<MouseEvent>) -> Html {
     icon_key(icon, name, None, onclick)
 }
 
 /// An icon button with a keyboard shortcut, in the format of `aria-keyshortcuts`.
-pub fn icon_key(
+pub(crate) fn icon_key(
     icon: Icon,
     name: &'static str,
     keys: Option<&'static str>,

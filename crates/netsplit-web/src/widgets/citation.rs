@@ -4,7 +4,7 @@ use netsplit_sim::describe::Paper;
 use yew::prelude::{Html, html};
 
 /// Renders `§5.3` as a link that names its paper, or as plain text if it is in none of `papers`.
-pub fn citation(papers: &[Paper], section: &str) -> Html {
+pub(crate) fn citation(papers: &[Paper], section: &str) -> Html {
     match Paper::cite(papers, section) {
         (text, Some(paper)) => html! {
             <a class="citation" href={paper.url} title={paper.title} translate="no" target="_blank"

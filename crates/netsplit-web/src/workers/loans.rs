@@ -39,7 +39,7 @@ impl Loans {
     }
 
     /// Called when all workers are stopped.
-    pub fn remove_workers(&mut self) {
+    pub(crate) fn remove_workers(&mut self) {
         self.returned.extend(std::mem::take(&mut self.lent).into_values().flatten());
     }
 

@@ -12,7 +12,7 @@ use netsplit_web::state::msg::Msg;
 use crate::lessons::{opened, settle};
 
 #[derive(Default)]
-pub struct Browser {
+pub(crate) struct Browser {
     pub items: RefCell<BTreeMap<String, String>>,
     pub is_full: Cell<bool>,
 }
@@ -39,12 +39,12 @@ impl Storage for Browser {
 }
 
 impl Browser {
-    pub fn open(&self, link: &str) -> Model {
+    pub(crate) fn open(&self, link: &str) -> Model {
         self.kept(opened(link, "", true))
     }
 
     /// A page in another site, which answers this when it is asked for the work.
-    pub fn embed(&self, link: &str, query: &str, host: Result<(), NotKept>) -> Model {
+    pub(crate) fn embed(&self, link: &str, query: &str, host: Result<(), NotKept>) -> Model {
         let mut page = opened(link, query, true);
         page.hear_of_keeping(host);
         self.kept(page)
@@ -56,13 +56,13 @@ impl Browser {
         page
     }
 
-    pub fn send(&self, page: &mut Model, msg: Msg) {
+    pub(crate) fn send(&self, page: &mut Model, msg: Msg) {
         page.update(msg);
         settle(page);
         page.keep_work(self, false);
     }
 
-    pub fn type_code(&self, page: &mut Model, code: &str) {
+    pub(crate) fn type_code(&self, page: &mut Model, code: &str) {
         let before = page.code_in_editor().expect("the protocol is a script");
         page.update(Msg::Code(code.to_owned()));
         drafts::keep(page, self, &before);

@@ -14,7 +14,7 @@ fn figure(query: &str, fragment: &str) -> Model {
     open(&format!("?embed=1{query}"), fragment, viewport(343, 480, true))
 }
 
-pub fn act(model: &mut Model, action: &str) -> Result<(), String> {
+pub(crate) fn act(model: &mut Model, action: &str) -> Result<(), String> {
     run_command(model, HostCommand::Do(action.to_owned()), &|| 0.0).1.map(drop)
 }
 

@@ -6,17 +6,17 @@ use netsplit_web::state::model::{Model, cold_start};
 use netsplit_web::state::msg::{Frame, Msg, Panel, Popover, Tool};
 use netsplit_web::state::options::Options;
 
-pub const LABS: [&str; 3] =
+pub(crate) const LABS: [&str; 3] =
     ["#scenario=register/lab-cp", "#scenario=quorum-replication/lab-nrw", "#scenario=raft/lab"];
-pub const PLATFORM: &str = "?embed=1&scorm=1";
+pub(crate) const PLATFORM: &str = "?embed=1&scorm=1";
 const QUERIES: [&str; 3] = ["", "?embed=1", PLATFORM];
 
-pub fn viewport(width: u32, height: u32, is_coarse: bool) -> Viewport {
+pub(crate) fn viewport(width: u32, height: u32, is_coarse: bool) -> Viewport {
     Viewport { is_coarse, full_screen: FullScreen::Allowed, ..Viewport::new(width.into(), height.into()) }
 }
 
 /// Opens a link as the page does.
-pub fn open(query: &str, fragment: &str, viewport: Viewport) -> Model {
+pub(crate) fn open(query: &str, fragment: &str, viewport: Viewport) -> Model {
     let mut model = cold_start(fragment, Options::parse(query), false);
     model.update(Msg::Viewport(viewport));
     model.update(Msg::ShowChosen);

@@ -14,7 +14,7 @@ use crate::sentences::Reader;
 const CRASH: &str = "#scenario=raft/leader-crash";
 
 fn sentences(model: &Model) -> Vec<String> {
-    model.session().scenario().extension.moments.into_iter().map(|moment| moment.says).collect()
+    model.session().scenario().extension.moments.iter().map(|moment| moment.says.clone()).collect()
 }
 
 fn pause_n2(reader: &mut Reader) {

@@ -11,20 +11,20 @@ use netsplit_web::state::msg::Msg;
 use crate::lessons::{learning, settle};
 
 /// One prediction, whose second choice is right, and one goal.
-pub const EXAMPLE: &str = include_str!("../../../../tests/lessons/same-for-all.md");
+pub(crate) const EXAMPLE: &str = include_str!("../../../../tests/lessons/same-for-all.md");
 
 /// The example, with these questions at its end.
-pub fn asking(questions: &[&str]) -> String {
+pub(crate) fn asking(questions: &[&str]) -> String {
     questions
         .iter()
         .fold(EXAMPLE.to_owned(), |text, ask| format!("{text}\n```question\nask = \"{ask}\"\n```\n"))
 }
 
-pub fn link_to(text: &str) -> String {
+pub(crate) fn link_to(text: &str) -> String {
     MARKDOWN.get().expect("it is built in").lesson(text).expect("it parses").fragment().to_string()
 }
 
-pub fn change(model: &mut Model, change: LessonChange) {
+pub(crate) fn change(model: &mut Model, change: LessonChange) {
     model.update(Msg::Lesson(change));
     settle(model);
 }
@@ -36,7 +36,7 @@ fn spots(model: &Model, is_wanted: fn(&Block) -> bool) -> Vec<Spot> {
     all.filter(|spot| is_wanted(&steps[spot.step].body[spot.block])).collect()
 }
 
-pub fn predictions(model: &Model) -> Vec<Spot> {
+pub(crate) fn predictions(model: &Model) -> Vec<Spot> {
     spots(model, |block| matches!(block, Block::Predict(_)))
 }
 
@@ -45,7 +45,7 @@ fn questions(model: &Model) -> Vec<Spot> {
 }
 
 /// Makes the first prediction, and runs it.
-pub fn predict(model: &mut Model, choice: usize) {
+pub(crate) fn predict(model: &mut Model, choice: usize) {
     let spot = predictions(model)[0];
     for it in [LessonChange::Step(spot.step), LessonChange::Choose(spot, choice), LessonChange::Reveal(spot)]
     {
@@ -54,26 +54,26 @@ pub fn predict(model: &mut Model, choice: usize) {
 }
 
 /// The choice that counts for the first prediction, and the right one.
-pub fn counted(model: &Model) -> Option<(usize, Option<usize>)> {
+pub(crate) fn counted(model: &Model) -> Option<(usize, Option<usize>)> {
     learning(model).counted(predictions(model)[0]).map(|it| (it.choice, it.right))
 }
 
-pub fn answer(model: &mut Model, question: usize, text: &str) {
+pub(crate) fn answer(model: &mut Model, question: usize, text: &str) {
     change(model, LessonChange::Answer(questions(model)[question], text.to_owned()));
 }
 
-pub fn answers(model: &Model) -> Vec<&str> {
+pub(crate) fn answers(model: &Model) -> Vec<&str> {
     questions(model).into_iter().map(|spot| learning(model).answer(spot)).collect()
 }
 
 /// Meets the goal of the example.
-pub fn cause_an_election(model: &mut Model) {
+pub(crate) fn cause_an_election(model: &mut Model) {
     change(model, LessonChange::Step(1));
     for control in ["crash:n1", "go:2s"] {
         change(model, LessonChange::Do(Control::parse(control).expect("a control")));
     }
 }
 
-pub fn sheet_of(model: &Model) -> String {
+pub(crate) fn sheet_of(model: &Model) -> String {
     sheet(learning(model), "https://example.org/", &model.shared(), model.session().run().digest())
 }

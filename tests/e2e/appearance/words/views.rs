@@ -1,7 +1,7 @@
 //! The views of the page, each defined by a URL and the actions that open it.
 
 /// A view.
-pub struct View {
+pub(super) struct View {
     /// The name used in the report.
     pub name: &'static str,
     /// The URL suffix after `?lang=…`.
@@ -11,12 +11,12 @@ pub struct View {
 }
 
 /// A moment with an active wall, two leaders, and messages in flight.
-pub const MOMENT: &str = "#scenario=raft/minority-leader@1&step=300";
+pub(super) const MOMENT: &str = "#scenario=raft/minority-leader@1&step=300";
 /// A moment at which the replicas differ.
 const STORES: &str = "#scenario=quorum-replication/lab&t=4800000";
 
 /// The view at an address, after these steps.
-pub const fn view(name: &'static str, address: &'static str, steps: &'static [&'static str]) -> View {
+pub(super) const fn view(name: &'static str, address: &'static str, steps: &'static [&'static str]) -> View {
     View { name, address, steps }
 }
 
@@ -26,7 +26,7 @@ const fn panel(name: &'static str, steps: &'static [&'static str]) -> View {
 }
 
 /// All views: the default page, each panel, each dialog, menus, forms and an embedded page.
-pub const VIEWS: &[View] = &[
+pub(super) const VIEWS: &[View] = &[
     view("bare page", "", &[]),
     view("a lab that nobody has touched", "#scenario=register/cp-lab&step=60", &[]),
     view("bad link", "#scenario=nowhere/nothing", &[]),
@@ -84,7 +84,7 @@ pub const VIEWS: &[View] = &[
 ];
 
 /// Views embedded in frames of other pages.
-pub const EMBEDS: &[View] = &[
+pub(super) const EMBEDS: &[View] = &[
     view("frame", "&embed=1#scenario=raft/minority-leader@1&step=300", &[]),
     view("frame with a log", "&embed=1&panels=log#scenario=raft/minority-leader@1&step=300", &[]),
     view("frame with a lesson", "&embed=1#lesson=first-cut/3", &[]),

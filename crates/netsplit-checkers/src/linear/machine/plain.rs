@@ -17,7 +17,7 @@ pub(crate) struct Plain {
 
 impl Plain {
     /// Starts with the model's initial state.
-    pub fn new(model: Model, timeline: &Timeline) -> Self {
+    pub(super) fn new(model: Model, timeline: &Timeline) -> Self {
         let initial = State::initial(model);
         let numbers = BTreeMap::from([(initial.clone(), 0)]);
         Self { timeline: timeline.clone(), states: vec![initial], numbers, known: BTreeMap::new() }

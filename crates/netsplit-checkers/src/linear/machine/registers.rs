@@ -29,7 +29,7 @@ pub(crate) struct Registers {
 
 impl Registers {
     /// Numbers the values.
-    pub fn new(model: Model, timeline: &Timeline) -> Self {
+    pub(super) fn new(model: Model, timeline: &Timeline) -> Self {
         let mut numbers = BTreeMap::new();
         let initial = number(&mut numbers, &if model == Model::Mutex { FREE } else { Value::Absent });
         let actions: Vec<Action> = timeline.ops.iter().map(|op| action(model, op, &mut numbers)).collect();

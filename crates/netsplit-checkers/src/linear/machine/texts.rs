@@ -51,7 +51,7 @@ struct Prefixes {
 
 impl Texts {
     /// Collects the strings that are read.
-    pub fn new(timeline: &Timeline) -> Self {
+    pub(super) fn new(timeline: &Timeline) -> Self {
         let mut beginnings = Prefixes::new(timeline);
         let initial = beginnings.longer(None, "");
         let actions = timeline.ops.iter().map(|op| action(op, &mut beginnings)).collect();

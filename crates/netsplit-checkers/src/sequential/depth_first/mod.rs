@@ -56,7 +56,7 @@ pub(super) enum Progress {
 const MEMORY: usize = 4 << 20;
 
 impl DepthFirstSearch {
-    pub fn new(plan: Plan) -> Self {
+    pub(super) fn new(plan: Plan) -> Self {
         let processes = plan.processes.len();
         let (mut finders, mut leavers) = (vec![Vec::new(); plan.keys], vec![Vec::new(); plan.keys]);
         for op in plan.processes.iter().flatten() {
@@ -84,17 +84,17 @@ impl DepthFirstSearch {
     }
 
     /// The order that has explained the most so far.
-    pub fn best(&self) -> &[Row] {
+    pub(super) fn best(&self) -> &[Row] {
         &self.best
     }
 
     /// The dead ends of the best order.
-    pub fn dead_ends(&self) -> &[Reason] {
+    pub(crate) fn dead_ends(&self) -> &[Reason] {
         &self.dead_ends
     }
 
     /// Runs for about `steps` steps.
-    pub fn run(&mut self, steps: u64) -> Progress {
+    pub(super) fn run(&mut self, steps: u64) -> Progress {
         let until = self.steps.saturating_add(steps);
         while self.steps < until {
             let arrived = if self.begun { self.try_next() } else { Some(()) };

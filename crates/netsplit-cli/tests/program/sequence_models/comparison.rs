@@ -39,7 +39,7 @@ struct Disagreement {
 }
 
 /// Checks that the program agrees with the model, and that the sequences are varied enough to show it.
-pub fn check<M: Model>(system: &str) {
+pub(super) fn check<M: Model>(system: &str) {
     let seeds = 0..netsplit_seeds::few(10_000);
     let results: Vec<_> = seeds.into_par_iter().map(compare_seed::<M>).collect();
     let failures =

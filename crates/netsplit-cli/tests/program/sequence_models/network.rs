@@ -8,7 +8,7 @@ use super::{Rejection, require};
 
 /// A server's position, from 0.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct ServerId(pub usize);
+pub(super) struct ServerId(pub usize);
 
 impl Display for ServerId {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
@@ -17,7 +17,7 @@ impl Display for ServerId {
 }
 
 /// A list of servers as a sequence spells it.
-pub fn list(servers: &[ServerId]) -> String {
+pub(super) fn list(servers: &[ServerId]) -> String {
     if servers.is_empty() {
         return "nobody".to_owned();
     }
@@ -25,27 +25,27 @@ pub fn list(servers: &[ServerId]) -> String {
 }
 
 /// An optional part of a line.
-pub fn clause(prefix: &str, content: Option<impl Display>) -> String {
+pub(super) fn clause(prefix: &str, content: Option<impl Display>) -> String {
     content.map(|content| format!("{prefix}{content}")).unwrap_or_default()
 }
 
 /// The `reaching` and `answered by` clauses of a line. An absent clause excludes nobody.
 #[derive(Clone, Default)]
-pub struct Audience {
+pub(super) struct Audience {
     pub reaching: Option<Vec<ServerId>>,
     pub answered_by: Option<Vec<ServerId>>,
 }
 
 impl Audience {
-    pub fn hears(&self, server: ServerId) -> bool {
+    pub(super) fn hears(&self, server: ServerId) -> bool {
         self.reaching.as_ref().is_none_or(|named| named.contains(&server))
     }
 
-    pub fn answers(&self, server: ServerId) -> bool {
+    pub(super) fn answers(&self, server: ServerId) -> bool {
         self.answered_by.as_ref().is_none_or(|named| named.contains(&server))
     }
 
-    pub fn named(&self) -> impl Iterator<Item = ServerId> {
+    pub(super) fn named(&self) -> impl Iterator<Item = ServerId> {
         self.reaching.iter().chain(&self.answered_by).flatten().copied()
     }
 }
@@ -64,7 +64,7 @@ impl Display for Audience {
 }
 
 /// A line that begins or ends a failure.
-pub enum Fault {
+pub(super) enum Fault {
     Crash(ServerId),
     Restart(ServerId),
     Cut(Vec<ServerId>, Vec<ServerId>),
@@ -84,14 +84,14 @@ impl Display for Fault {
 
 /// How a line refers to a message. It is displayed as the line that delivers the message late.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub struct Envelope {
+pub(super) struct Envelope {
     pub kind: &'static str,
     pub from: ServerId,
     pub to: ServerId,
 }
 
 impl Envelope {
-    pub fn answer(self, kind: &'static str) -> Self {
+    pub(super) fn answer(self, kind: &'static str) -> Self {
         Self { kind, from: self.to, to: self.from }
     }
 }
@@ -104,7 +104,7 @@ impl Display for Envelope {
 
 /// The links between the servers, which carry messages of type `M`.
 #[derive(Clone)]
-pub struct Network<M> {
+pub(super) struct Network<M> {
     size: usize,
     crashed: BTreeSet<ServerId>,
     cut_links: BTreeSet<(ServerId, ServerId)>,
@@ -113,36 +113,36 @@ pub struct Network<M> {
 }
 
 impl<M> Network<M> {
-    pub fn new(size: usize) -> Self {
+    pub(super) fn new(size: usize) -> Self {
         Self { size, crashed: BTreeSet::new(), cut_links: BTreeSet::new(), withheld: Vec::new() }
     }
 
-    pub fn others(&self, server: ServerId) -> impl Iterator<Item = ServerId> + use<M> {
+    pub(super) fn others(&self, server: ServerId) -> impl Iterator<Item = ServerId> + use<M> {
         (0..self.size).map(ServerId).filter(move |&other| other != server)
     }
 
-    pub fn is_crashed(&self, server: ServerId) -> bool {
+    pub(super) fn is_crashed(&self, server: ServerId) -> bool {
         self.crashed.contains(&server)
     }
 
-    pub fn reaches(&self, from: ServerId, to: ServerId) -> bool {
+    pub(super) fn reaches(&self, from: ServerId, to: ServerId) -> bool {
         !self.crashed.contains(&to) && !self.cut_links.contains(&(from, to))
     }
 
-    pub fn hearers(&self, from: ServerId, audience: &Audience) -> Vec<ServerId> {
+    pub(super) fn hearers(&self, from: ServerId, audience: &Audience) -> Vec<ServerId> {
         self.others(from).filter(|&to| audience.hears(to) && self.reaches(from, to)).collect()
     }
 
     /// Rule 3: a line is impossible if a server that it names is out of reach.
-    pub fn require_reach(&self, from: ServerId, audience: &Audience) -> Result<(), Rejection> {
+    pub(super) fn require_reach(&self, from: ServerId, audience: &Audience) -> Result<(), Rejection> {
         require(audience.named().all(|to| self.reaches(from, to)))
     }
 
-    pub fn restart(&mut self, server: ServerId) {
+    pub(super) fn restart(&mut self, server: ServerId) {
         self.crashed.remove(&server);
     }
 
-    pub fn apply(&mut self, fault: &Fault) {
+    pub(super) fn apply(&mut self, fault: &Fault) {
         match fault {
             Fault::Crash(server) => _ = self.crashed.insert(*server),
             Fault::Restart(server) => self.restart(*server),
@@ -156,7 +156,7 @@ impl<M> Network<M> {
     }
 
     /// Returns the message if it arrives now. One that the line excludes is withheld, unless a cut loses it.
-    pub fn send(&mut self, envelope: Envelope, message: M, is_included: bool) -> Option<M> {
+    pub(super) fn send(&mut self, envelope: Envelope, message: M, is_included: bool) -> Option<M> {
         if is_included {
             return self.reaches(envelope.from, envelope.to).then_some(message);
         }
@@ -166,40 +166,40 @@ impl<M> Network<M> {
         None
     }
 
-    pub fn oldest(&self, envelope: Envelope) -> Option<&M> {
+    pub(super) fn oldest(&self, envelope: Envelope) -> Option<&M> {
         self.withheld.iter().find(|(it, _)| *it == envelope).map(|(_, message)| message)
     }
 
     /// Takes the oldest withheld message with this envelope.
-    pub fn release(&mut self, envelope: Envelope) -> Result<M, Rejection> {
+    pub(super) fn release(&mut self, envelope: Envelope) -> Result<M, Rejection> {
         require(self.reaches(envelope.from, envelope.to))?;
         let oldest = self.withheld.iter().position(|(it, _)| *it == envelope);
         Ok(self.withheld.remove(oldest.expect("lines name only withheld messages")).1)
     }
 
     /// All withheld messages, oldest first.
-    pub fn withheld(&self) -> &[(Envelope, M)] {
+    pub(super) fn withheld(&self) -> &[(Envelope, M)] {
         &self.withheld
     }
 
     /// Takes the message at this position of [`Network::withheld`].
-    pub fn release_at(&mut self, position: usize) -> Result<(Envelope, M), Rejection> {
+    pub(super) fn release_at(&mut self, position: usize) -> Result<(Envelope, M), Rejection> {
         let (envelope, _) = self.withheld[position];
         require(self.reaches(envelope.from, envelope.to))?;
         Ok(self.withheld.remove(position))
     }
 
-    pub fn random_server(&self, random: &mut Random) -> ServerId {
+    pub(super) fn random_server(&self, random: &mut Random) -> ServerId {
         ServerId(random.below(self.size))
     }
 
     /// One of the most recently withheld messages, which are the likeliest to matter.
-    pub fn random_withheld(&self, random: &mut Random) -> Option<Envelope> {
+    pub(super) fn random_withheld(&self, random: &mut Random) -> Option<Envelope> {
         random.pick(self.withheld.iter().rev().take(6).map(|(envelope, _)| *envelope))
     }
 
     /// An audience that withholds answers with a chance of `withholding_percent`.
-    pub fn random_audience(
+    pub(super) fn random_audience(
         &self,
         random: &mut Random,
         from: ServerId,
@@ -212,7 +212,7 @@ impl<M> Network<M> {
     }
 
     /// A fault, unless the one that was drawn makes no sense in this state.
-    pub fn random_fault(&self, random: &mut Random) -> Option<Fault> {
+    pub(super) fn random_fault(&self, random: &mut Random) -> Option<Fault> {
         let server = self.random_server(random);
         match random.below(10) {
             0..3 => (!self.crashed.contains(&server)).then_some(Fault::Crash(server)),

@@ -9,13 +9,13 @@ use super::network::ServerId;
 
 /// A proposal number. Within a round, the server that is named later has the higher ballot.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Ballot {
+pub(super) struct Ballot {
     pub round: usize,
     pub owner: ServerId,
 }
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Command {
+pub(super) enum Command {
     Write(String),
     /// The number distinguishes reads from each other.
     Read(usize),
@@ -23,22 +23,22 @@ pub enum Command {
 }
 
 impl Command {
-    pub fn value(&self) -> Option<&str> {
+    pub(super) fn value(&self) -> Option<&str> {
         if let Self::Write(value) = self { Some(value) } else { None }
     }
 }
 
 #[derive(Clone, PartialEq, Eq)]
-pub struct Proposal {
+pub(super) struct Proposal {
     pub ballot: Ballot,
     pub command: Command,
 }
 
 /// The highest-numbered accepted proposal for each index, from 1. It may have gaps.
-pub type Log = BTreeMap<usize, Proposal>;
+pub(super) type Log = BTreeMap<usize, Proposal>;
 
 #[derive(Clone)]
-pub enum Message {
+pub(super) enum Message {
     Prepare(Ballot),
     Promise {
         ballot: Ballot,
@@ -60,7 +60,7 @@ pub enum Message {
 }
 
 impl Message {
-    pub fn ballot(&self) -> Ballot {
+    pub(super) fn ballot(&self) -> Ballot {
         match *self {
             Self::Prepare(ballot)
             | Self::Promise { ballot, .. }
@@ -80,7 +80,7 @@ enum Role {
 }
 
 #[derive(Clone, PartialEq, Eq)]
-pub struct Server {
+pub(super) struct Server {
     pub id: ServerId,
     /// Never decreases, even in a crash (§2.5).
     pub promised: Option<Ballot>,
@@ -94,7 +94,7 @@ pub struct Server {
 }
 
 impl Server {
-    pub fn new(id: ServerId, cluster_size: usize) -> Self {
+    pub(super) fn new(id: ServerId, cluster_size: usize) -> Self {
         let majority = cluster_size / 2 + 1;
         Self {
             id,
@@ -107,41 +107,41 @@ impl Server {
         }
     }
 
-    pub fn round(&self) -> usize {
+    pub(super) fn round(&self) -> usize {
         self.promised.map_or(0, |ballot| ballot.round)
     }
 
     /// The ballot in which this server believes that it leads.
-    pub fn led_ballot(&self) -> Option<Ballot> {
+    pub(super) fn led_ballot(&self) -> Option<Ballot> {
         self.promised.filter(|_| self.leads())
     }
 
-    pub fn leads(&self) -> bool {
+    pub(super) fn leads(&self) -> bool {
         matches!(self.role, Role::Leader { .. })
     }
 
     /// How many entries this leader took over in phase 1. The later ones are its own clients' requests.
-    pub fn inherited(&self) -> usize {
+    pub(super) fn inherited(&self) -> usize {
         if let Role::Leader { inherited, .. } = self.role { inherited } else { 0 }
     }
 
     /// Whether this leader knows that another server has accepted its proposal for `index`.
-    pub fn has_acceptance(&self, acceptor: ServerId, index: usize) -> bool {
+    pub(super) fn has_acceptance(&self, acceptor: ServerId, index: usize) -> bool {
         self.acceptors(index).is_some_and(|acceptors| acceptors.contains(&acceptor))
     }
 
     /// §2.3: a value is chosen once a majority, which includes this leader, has accepted one proposal.
-    pub fn knows_chosen(&self, index: usize) -> bool {
+    pub(super) fn knows_chosen(&self, index: usize) -> bool {
         self.acceptors(index).is_some_and(|acceptors| acceptors.len() + 1 >= self.majority)
     }
 
     /// §2.5: a crash ends a candidacy or a leadership, but ballots and accepted proposals are on disk.
-    pub fn lose_volatile_state(&mut self) {
+    pub(super) fn lose_volatile_state(&mut self) {
         self.role = Role::Follower;
     }
 
     /// Phase 1a: a candidate takes the next round and promises it to itself. Returns its request.
-    pub fn become_candidate(&mut self) -> Message {
+    pub(super) fn become_candidate(&mut self) -> Message {
         let ballot = Ballot { round: self.round() + 1, owner: self.id };
         self.tried_round = ballot.round;
         self.promised = Some(ballot);
@@ -150,20 +150,20 @@ impl Server {
     }
 
     /// §3: a leader proposes a command for the first free index, and accepts that proposal itself.
-    pub fn propose(&mut self, command: Command) {
+    pub(super) fn propose(&mut self, command: Command) {
         let ballot = self.led_ballot().expect("only a leader proposes");
         self.log.insert(self.log.len() + 1, Proposal { ballot, command });
     }
 
     /// Phase 2a: this leader's request to accept its proposals for these indexes.
-    pub fn accept_request(&self, indexes: impl Iterator<Item = usize>) -> Message {
+    pub(super) fn accept_request(&self, indexes: impl Iterator<Item = usize>) -> Message {
         let ballot = self.led_ballot().expect("only a leader proposes");
         let proposals = indexes.map(|index| (index, self.log[&index].clone())).collect();
         Message::Accept { ballot, proposals }
     }
 
     /// Handles a message and returns the answer, if there is one.
-    pub fn receive(&mut self, from: ServerId, message: Message) -> Option<Message> {
+    pub(super) fn receive(&mut self, from: ServerId, message: Message) -> Option<Message> {
         // A refusal of a ballot that this server has left behind is out of date.
         if matches!(message, Message::Refusal { refused, .. } if Some(refused) != self.promised) {
             return None;

@@ -7,7 +7,7 @@ use super::{Rejection, require, unspecified_if};
 
 impl Paxos {
     /// `is elected`: the server stands until it wins. A leader of the highest ballot has nothing to do.
-    pub fn elect(
+    pub(super) fn elect(
         &mut self,
         id: ServerId,
         by: Option<&[ServerId]>,
@@ -27,7 +27,7 @@ impl Paxos {
     }
 
     /// `stands`: one candidacy, won or not.
-    pub fn stand(&mut self, id: ServerId, audience: &Audience) -> Result<(), Rejection> {
+    pub(super) fn stand(&mut self, id: ServerId, audience: &Audience) -> Result<(), Rejection> {
         self.in_every_order(id, |paxos, order| paxos.run_phase_one(id, audience, order))
     }
 

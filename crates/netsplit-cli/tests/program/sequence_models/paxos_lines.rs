@@ -7,7 +7,7 @@ use super::paxos::{Command, Server};
 use super::paxos_sequences::Paxos;
 use super::random::Random;
 
-pub enum Line {
+pub(super) enum Line {
     Elected { server: ServerId, by: Option<Vec<ServerId>>, round: Option<usize> },
     Stands { server: ServerId, audience: Audience },
     Request { server: ServerId, command: Command, audience: Audience },
@@ -42,7 +42,7 @@ impl Display for Line {
 }
 
 /// A line, unless the one that was drawn makes no sense in this state.
-pub fn random_line(paxos: &Paxos, random: &mut Random) -> Option<Line> {
+pub(super) fn random_line(paxos: &Paxos, random: &mut Random) -> Option<Line> {
     match random.below(100) {
         0..17 => election(paxos, random),
         17..22 => candidacy(paxos, random),

@@ -18,7 +18,7 @@ const CHOSEN: &str = "chosen";
 const OPEN: &str = "open";
 
 #[derive(Clone, Default)]
-pub struct Outcomes {
+pub(super) struct Outcomes {
     /// The requests that leaders have taken, oldest first.
     pub requests: Vec<Command>,
     /// The entries that some leader has known to be chosen, at any time.
@@ -32,7 +32,7 @@ pub struct Outcomes {
 
 impl Outcomes {
     /// §3: a leader executes the chosen commands up to the first gap, and answers its own clients.
-    pub fn record(&mut self, leader: &Server) -> Result<(), Rejection> {
+    pub(super) fn record(&mut self, leader: &Server) -> Result<(), Rejection> {
         let known = || leader.log.iter().filter(|&(&index, _)| leader.knows_chosen(index));
         for (&index, Proposal { command, .. }) in known() {
             let first = self.chosen.entry(index).or_insert_with(|| command.clone());
@@ -48,30 +48,30 @@ impl Outcomes {
         unspecified_if(may_execute_more || gapless > self.committed.len())
     }
 
-    pub fn note_report(&mut self, candidate: ServerId, accepted: &Log) {
+    pub(super) fn note_report(&mut self, candidate: ServerId, accepted: &Log) {
         let chosen = accepted.keys().filter(|index| self.chosen.contains_key(index));
         self.reported.extend(chosen.map(|index| (candidate, *index)));
     }
 
     /// A candidate that loses may have learnt a chosen entry from a promise, but the manual does not say when.
-    pub fn check_reports(&mut self, servers: &[Server]) -> Result<(), Rejection> {
+    pub(super) fn check_reports(&mut self, servers: &[Server]) -> Result<(), Rejection> {
         let lacks = |(candidate, index): (ServerId, usize)| {
             servers[candidate.0].log.get(&index).map(|it| &it.command) != self.chosen.get(&index)
         };
         unspecified_if(std::mem::take(&mut self.reported).into_iter().any(lacks))
     }
 
-    pub fn is_chosen(&self, index: usize) -> bool {
+    pub(super) fn is_chosen(&self, index: usize) -> bool {
         self.chosen.contains_key(&index)
     }
 
-    pub fn commit_expectation(&self, command: &Command) -> Option<String> {
+    pub(super) fn commit_expectation(&self, command: &Command) -> Option<String> {
         let verb = if self.committed.contains(command) { "is" } else { "is not" };
         Some(format!("expect {} {verb} committed", command.value()?))
     }
 
     /// An `expect` line about the last write or the last read.
-    pub fn answer_expectation(&self, is_write: bool) -> Option<String> {
+    pub(super) fn answer_expectation(&self, is_write: bool) -> Option<String> {
         let request = self.requests.iter().rfind(|request| request.value().is_some() == is_write)?;
         Some(match (is_write, self.is_answered(request)?) {
             (true, true) => "expect the write is answered".to_owned(),
@@ -85,7 +85,7 @@ impl Outcomes {
     }
 
     /// For each request, the position of the write whose value it has stored or returned.
-    pub fn predicted_answers(&self) -> Value {
+    pub(super) fn predicted_answers(&self) -> Value {
         let answer = |request| match self.is_answered(request) {
             Some(true) => json!(self.requests.iter().position(|it| Some(it) == self.last_write(request))),
             Some(false) => json!(OPEN),
@@ -94,7 +94,7 @@ impl Outcomes {
         self.requests.iter().map(answer).collect()
     }
 
-    pub fn predicted_log(&self, server: &Server) -> Value {
+    pub(super) fn predicted_log(&self, server: &Server) -> Value {
         let entry = |(&index, Proposal { ballot, command }): (&usize, &Proposal)| {
             let state = if server.knows_chosen(index) {
                 json!(CHOSEN)
@@ -130,7 +130,7 @@ fn label(command: &Command) -> &str {
 }
 
 /// The counterpart of [`Outcomes::predicted_answers`]. The report has numbers in place of the values.
-pub fn reported_answers(operations: &Value) -> Value {
+pub(super) fn reported_answers(operations: &Value) -> Value {
     let answer = |operation: &Value| {
         let value = &operation["value"];
         if operation["outcome"] != "ok" {
@@ -146,7 +146,7 @@ pub fn reported_answers(operations: &Value) -> Value {
 }
 
 /// The counterpart of [`Outcomes::predicted_log`].
-pub fn reported_log(log: &Value) -> Value {
+pub(super) fn reported_log(log: &Value) -> Value {
     let entry = |it: &Value| {
         let state = if it["settled"] == true { json!(CHOSEN) } else { it["epoch"].clone() };
         json!([it["index"], it["label"], state])

@@ -10,7 +10,7 @@ use super::random::Random;
 use super::{Model, Rejection, elements, require, unspecified_if};
 
 #[derive(Clone)]
-pub struct Paxos {
+pub(super) struct Paxos {
     pub servers: Vec<Server>,
     /// A withheld `None` stands for any number of messages whose content the manual leaves open. It is
     /// never delivered, so it also blocks the later messages with its envelope.
@@ -89,20 +89,20 @@ impl Model for Paxos {
 }
 
 impl Paxos {
-    pub fn server(&self, id: ServerId) -> &Server {
+    pub(super) fn server(&self, id: ServerId) -> &Server {
         &self.servers[id.0]
     }
 
-    pub fn server_mut(&mut self, id: ServerId) -> &mut Server {
+    pub(super) fn server_mut(&mut self, id: ServerId) -> &mut Server {
         &mut self.servers[id.0]
     }
 
-    pub fn highest_ballot(&self) -> Option<Ballot> {
+    pub(super) fn highest_ballot(&self) -> Option<Ballot> {
         self.servers.iter().filter_map(|server| server.promised).max()
     }
 
     /// Sends a message, which arrives now, is withheld or is lost. So does its answer.
-    pub fn send(
+    pub(super) fn send(
         &mut self,
         envelope: Envelope,
         message: Message,
@@ -135,7 +135,7 @@ impl Paxos {
     }
 
     /// The manual does not say which requests a leader sends when it takes over or repeats entries.
-    pub fn withhold_unspecified_accepts(&mut self, from: ServerId) {
+    pub(super) fn withhold_unspecified_accepts(&mut self, from: ServerId) {
         for to in self.network.others(from) {
             self.network.send(Envelope { kind: "accept", from, to }, None, false);
         }

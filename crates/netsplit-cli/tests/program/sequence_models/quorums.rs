@@ -10,10 +10,10 @@ use super::{Model, Rejection, elements};
 
 /// The number of a write, from 1. It serves as both its timestamp and its value.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Version(usize);
+pub(super) struct Version(usize);
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Operation {
+pub(super) enum Operation {
     Read,
     Write(Version),
 }
@@ -28,7 +28,7 @@ impl Operation {
     }
 }
 
-pub enum Line {
+pub(super) enum Line {
     Request(ServerId, Operation, Audience),
     Late(Envelope),
     Fault(Fault),
@@ -88,7 +88,7 @@ impl Request {
 const NO_ANSWER: &str = "no answer";
 
 #[derive(Clone)]
-pub struct Quorums {
+pub(super) struct Quorums {
     read_quorum: usize,
     write_quorum: usize,
     /// What each server stores. It survives a crash.

@@ -8,16 +8,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::network::ServerId;
 
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Term(pub usize);
+pub(super) struct Term(pub usize);
 
 impl Term {
-    pub fn next(self) -> Self {
+    pub(super) fn next(self) -> Self {
         Self(self.0 + 1)
     }
 }
 
 #[derive(Clone, PartialEq, Eq)]
-pub struct Entry {
+pub(super) struct Entry {
     pub term: Term,
     /// The written value, or `None` for a read.
     pub value: Option<String>,
@@ -25,14 +25,14 @@ pub struct Entry {
 
 /// §5.4.1: a log is more up to date if its last term is later, or else if it is longer.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct LogEnd {
+pub(super) struct LogEnd {
     term: Term,
     index: usize,
 }
 
 /// The messages of an election.
 #[derive(Clone, Copy)]
-pub enum Message {
+pub(super) enum Message {
     RequestVote { term: Term, log_end: LogEnd },
     Vote { term: Term, granted: bool },
 }
@@ -46,7 +46,7 @@ enum Role {
 }
 
 #[derive(Clone)]
-pub struct Server {
+pub(super) struct Server {
     pub id: ServerId,
     pub current_term: Term,
     pub log: Vec<Entry>,
@@ -56,7 +56,7 @@ pub struct Server {
 }
 
 impl Server {
-    pub fn new(id: ServerId, cluster_size: usize) -> Self {
+    pub(super) fn new(id: ServerId, cluster_size: usize) -> Self {
         Self {
             id,
             current_term: Term(0),
@@ -67,31 +67,31 @@ impl Server {
         }
     }
 
-    pub fn leads(&self) -> bool {
+    pub(super) fn leads(&self) -> bool {
         matches!(self.role, Role::Leader { .. })
     }
 
-    pub fn is_candidate_in(&self, term: Term) -> bool {
+    pub(super) fn is_candidate_in(&self, term: Term) -> bool {
         matches!(self.role, Role::Candidate { .. }) && self.current_term == term
     }
 
-    pub fn has_voted_for(&self, candidate: ServerId, term: Term) -> bool {
+    pub(super) fn has_voted_for(&self, candidate: ServerId, term: Term) -> bool {
         self.current_term == term && self.voted_for == Some(candidate)
     }
 
     /// Whether this leader knows that the follower has its first `length` entries.
-    pub fn has_ack(&self, follower: ServerId, length: usize) -> bool {
+    pub(super) fn has_ack(&self, follower: ServerId, length: usize) -> bool {
         let Role::Leader { match_index } = &self.role else { return false };
         match_index.get(&follower).copied().unwrap_or(0) >= length
     }
 
     /// Figure 2: only the term, the vote and the log survive a crash.
-    pub fn lose_volatile_state(&mut self) {
+    pub(super) fn lose_volatile_state(&mut self) {
         self.role = Role::Follower;
     }
 
     /// §5.2: a candidate begins a new term and votes for itself. Returns its request.
-    pub fn become_candidate(&mut self) -> Message {
+    pub(super) fn become_candidate(&mut self) -> Message {
         self.current_term = self.current_term.next();
         self.voted_for = Some(self.id);
         self.role = Role::Candidate { votes: BTreeSet::from([self.id]) };
@@ -99,7 +99,7 @@ impl Server {
     }
 
     /// Handles a message and returns the answer, if there is one.
-    pub fn receive(&mut self, from: ServerId, message: Message) -> Option<Message> {
+    pub(super) fn receive(&mut self, from: ServerId, message: Message) -> Option<Message> {
         match message {
             Message::RequestVote { term, log_end } => Some(self.vote(from, term, log_end)),
             Message::Vote { term, granted } => {
@@ -111,7 +111,7 @@ impl Server {
 
     /// §5.3: a follower appends what it lacks, and deletes entries only from the first conflict on.
     /// Returns its term, which is later than `term` if it refuses.
-    pub fn append_entries(&mut self, term: Term, prefix: &[Entry]) -> Term {
+    pub(super) fn append_entries(&mut self, term: Term, prefix: &[Entry]) -> Term {
         self.observe(term);
         if term == self.current_term {
             self.role = Role::Follower;
@@ -123,7 +123,7 @@ impl Server {
     }
 
     /// §5.3: a leader records how much of its log a follower has. A refusal deposes it.
-    pub fn count_ack(&mut self, follower: ServerId, term: Term, index: usize) {
+    pub(super) fn count_ack(&mut self, follower: ServerId, term: Term, index: usize) {
         self.observe(term);
         if let Role::Leader { match_index } = &mut self.role {
             let known = match_index.entry(follower).or_default();
@@ -132,7 +132,7 @@ impl Server {
     }
 
     /// §5.4.2: a leader commits an entry of its own term that a majority has, and all entries before it.
-    pub fn committed_as_leader(&self) -> &[Entry] {
+    pub(super) fn committed_as_leader(&self) -> &[Entry] {
         let Role::Leader { match_index } = &self.role else { return &[] };
         let copies = |index| 1 + match_index.values().filter(|&&known| known >= index).count();
         let commit_index = (1..=self.log.len())

@@ -8,7 +8,7 @@ use super::raft_sequences::Raft;
 use super::random::Random;
 
 /// A line of a Raft sequence. A request without a value is a read.
-pub enum Line {
+pub(super) enum Line {
     Elected { server: ServerId, by: Option<Vec<ServerId>>, term: Option<Term> },
     Stands { server: ServerId, audience: Audience },
     Request { server: ServerId, value: Option<String>, audience: Audience },
@@ -43,7 +43,7 @@ impl Display for Line {
 }
 
 /// A line, unless the one that was drawn makes no sense in this state.
-pub fn random_line(raft: &Raft, random: &mut Random) -> Option<Line> {
+pub(super) fn random_line(raft: &Raft, random: &mut Random) -> Option<Line> {
     match random.below(100) {
         0..17 => election(raft, random),
         17..23 => candidacy(raft, random),

@@ -11,7 +11,7 @@ use super::random::Random;
 use super::{Model, READ_LABEL, Rejection, elements, require, unspecified_if};
 
 #[derive(Clone)]
-pub struct Raft {
+pub(super) struct Raft {
     pub servers: Vec<Server>,
     pub network: Network<Message>,
     /// The values that leaders have accepted, oldest first.
@@ -86,11 +86,11 @@ impl Model for Raft {
 }
 
 impl Raft {
-    pub fn server(&self, id: ServerId) -> &Server {
+    pub(super) fn server(&self, id: ServerId) -> &Server {
         &self.servers[id.0]
     }
 
-    pub fn latest_term(&self) -> Term {
+    pub(super) fn latest_term(&self) -> Term {
         self.servers.iter().map(|server| server.current_term).max().unwrap_or_default()
     }
 

@@ -1,33 +1,33 @@
 //! Seeded random choices that do not depend on the version of any library.
 
 /// The `SplitMix64` generator.
-pub struct Random(u64);
+pub(super) struct Random(u64);
 
 impl Random {
-    pub fn new(seed: u64) -> Self {
+    pub(super) fn new(seed: u64) -> Self {
         Self(seed)
     }
 
-    pub fn below(&mut self, limit: usize) -> usize {
+    pub(super) fn below(&mut self, limit: usize) -> usize {
         usize::try_from(self.next_bits() >> 32).expect("32 bits fit") % limit
     }
 
     /// A number from `low` to `high`, both included.
-    pub fn between(&mut self, low: usize, high: usize) -> usize {
+    pub(super) fn between(&mut self, low: usize, high: usize) -> usize {
         low + self.below(high - low + 1)
     }
 
-    pub fn chance(&mut self, percent: usize) -> bool {
+    pub(super) fn chance(&mut self, percent: usize) -> bool {
         self.below(100) < percent
     }
 
-    pub fn pick<T>(&mut self, items: impl IntoIterator<Item = T>) -> Option<T> {
+    pub(super) fn pick<T>(&mut self, items: impl IntoIterator<Item = T>) -> Option<T> {
         let mut items = Vec::from_iter(items);
         (!items.is_empty()).then(|| items.swap_remove(self.below(items.len())))
     }
 
     /// Keeps each item with a chance of `percent`.
-    pub fn subset<T>(&mut self, items: impl IntoIterator<Item = T>, percent: usize) -> Vec<T> {
+    pub(super) fn subset<T>(&mut self, items: impl IntoIterator<Item = T>, percent: usize) -> Vec<T> {
         items.into_iter().filter(|_| self.chance(percent)).collect()
     }
 

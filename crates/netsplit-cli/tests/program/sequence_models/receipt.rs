@@ -7,7 +7,7 @@ use super::random::Random;
 use super::{Rejection, unspecified_if};
 
 /// What a line can say about a message.
-pub trait Payload: Clone {
+pub(super) trait Payload: Clone {
     fn kind(&self) -> &'static str;
 
     /// The words and numbers that the manual says the message carries.
@@ -28,13 +28,13 @@ pub trait Payload: Clone {
 
 /// A message, with the number of the line that has caused it.
 #[derive(Clone)]
-pub struct Sent<M> {
+pub(super) struct Sent<M> {
     pub line: usize,
     pub message: M,
 }
 
 /// A line such as `S1 receives promise 2 from S3`. An absent part fits every message.
-pub struct Receipt {
+pub(super) struct Receipt {
     pub to: ServerId,
     kind: Option<&'static str>,
     word: Option<String>,
@@ -59,7 +59,7 @@ impl Display for Receipt {
 
 impl Receipt {
     /// A line that fits this message, and perhaps an older one too.
-    pub fn random(random: &mut Random, envelope: Envelope, message: &impl Payload) -> Self {
+    pub(super) fn random(random: &mut Random, envelope: Envelope, message: &impl Payload) -> Self {
         let word = random.pick(message.words()).filter(|_| random.chance(50));
         Self {
             to: envelope.to,
@@ -72,7 +72,7 @@ impl Receipt {
     }
 
     /// The position of the oldest message that fits.
-    pub fn select<M: Payload>(&self, withheld: &[(Envelope, Sent<M>)]) -> Result<usize, Rejection> {
+    pub(super) fn select<M: Payload>(&self, withheld: &[(Envelope, Sent<M>)]) -> Result<usize, Rejection> {
         let mut candidates = withheld.iter().enumerate().filter(|(_, (envelope, sent))| {
             let message = &sent.message;
             self.fits(*envelope, &[message.words(), message.optional_words()].concat())

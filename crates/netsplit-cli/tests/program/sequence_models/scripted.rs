@@ -10,7 +10,7 @@ use super::receipt::{Payload, Receipt, Sent};
 use super::{Model, Rejection, unspecified_if};
 
 /// The servers of a system in which a message causes nothing but an answer.
-pub trait Script: Clone {
+pub(super) trait Script: Clone {
     /// What follows the subject of a line, such as `prepares 2`.
     type Action: Display;
     type Message: Payload;
@@ -49,9 +49,9 @@ pub trait Script: Clone {
     fn recover(&mut self, _id: ServerId) {}
 }
 
-pub type Outbox<M> = Vec<(ServerId, M)>;
+pub(super) type Outbox<M> = Vec<(ServerId, M)>;
 
-pub enum Line<A> {
+pub(super) enum Line<A> {
     Action(ServerId, A, Audience),
     Late(Receipt),
     Fault(Fault),
@@ -69,7 +69,7 @@ impl<A: Display> Display for Line<A> {
 
 /// A script's servers on a network.
 #[derive(Clone)]
-pub struct Scripted<S: Script> {
+pub(super) struct Scripted<S: Script> {
     script: S,
     network: Network<Sent<S::Message>>,
     played_lines: usize,

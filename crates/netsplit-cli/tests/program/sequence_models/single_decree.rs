@@ -10,11 +10,11 @@ use super::single_decree_lines::{self, Action};
 use super::{Rejection, require};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Ballot(pub usize);
+pub(super) struct Ballot(pub usize);
 
 /// Proposals are ordered by their ballots.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Proposal {
+pub(super) struct Proposal {
     ballot: Ballot,
     pub value: &'static str,
 }
@@ -26,7 +26,7 @@ impl Proposal {
 }
 
 #[derive(Clone, Copy)]
-pub enum Message {
+pub(super) enum Message {
     Prepare(Ballot),
     Promise(Ballot, Option<Proposal>),
     Accept(Proposal),
@@ -59,7 +59,7 @@ impl Payload for Message {
 }
 
 #[derive(Clone, Default)]
-pub struct Server {
+pub(super) struct Server {
     /// Never decreases.
     promised: Option<Ballot>,
     pub accepted: Option<Proposal>,
@@ -91,7 +91,7 @@ impl Server {
 }
 
 #[derive(Clone)]
-pub struct SingleDecree {
+pub(super) struct SingleDecree {
     pub servers: Vec<Server>,
     /// The parameter `acceptors`, if the sequence sets it.
     acceptors: Option<usize>,
@@ -175,19 +175,19 @@ impl Script for SingleDecree {
 
 impl SingleDecree {
     /// The value that a majority has accepted in one ballot.
-    pub fn chosen(&self) -> Option<&'static str> {
+    pub(super) fn chosen(&self) -> Option<&'static str> {
         self.acceptances.iter().find(|(_, by)| self.is_majority(by)).map(|(proposal, _)| proposal.value)
     }
 
-    pub fn has_majority_of_promises(&self, id: ServerId) -> bool {
+    pub(super) fn has_majority_of_promises(&self, id: ServerId) -> bool {
         self.is_majority(&self.servers[id.0].promisers)
     }
 
-    pub fn can_propose(&self, id: ServerId, value: &'static str) -> bool {
+    pub(super) fn can_propose(&self, id: ServerId, value: &'static str) -> bool {
         self.clone().propose(id, value).is_ok()
     }
 
-    pub fn acceptor_count(&self) -> usize {
+    pub(super) fn acceptor_count(&self) -> usize {
         self.acceptors.unwrap_or(self.servers.len())
     }
 

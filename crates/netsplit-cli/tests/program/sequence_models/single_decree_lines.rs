@@ -10,7 +10,7 @@ use super::single_decree::{Ballot, SingleDecree};
 
 const VALUES: [&str; 2] = ["X", "Y"];
 
-pub enum Action {
+pub(super) enum Action {
     /// Without a ballot, the server takes its next one.
     Prepares(Option<Ballot>),
     Proposes(&'static str),
@@ -26,7 +26,7 @@ impl Display for Action {
 }
 
 /// Mostly, a server proposes only with enough promises, so that sequences get to competing values.
-pub fn random_action(model: &SingleDecree, random: &mut Random) -> Option<(ServerId, Action)> {
+pub(super) fn random_action(model: &SingleDecree, random: &mut Random) -> Option<(ServerId, Action)> {
     let all = (0..model.servers.len()).map(ServerId);
     let anyone = random.pick(all.clone())?;
     let proposal = Action::Proposes(random.pick(VALUES)?);
@@ -55,7 +55,7 @@ fn random_ballot(model: &SingleDecree, random: &mut Random) -> Ballot {
 
 /// Until two acceptors hold different values, those that hold none prepare among themselves and propose alone.
 /// Only then does it matter which of the reported proposals is the highest.
-pub fn line_towards_rivals(model: &SingleDecree, random: &mut Random) -> Option<Line<Action>> {
+pub(super) fn line_towards_rivals(model: &SingleDecree, random: &mut Random) -> Option<Line<Action>> {
     let accepted = |id: ServerId| model.servers[id.0].accepted.map(|proposal| proposal.value);
     let acceptors = (0..model.acceptor_count()).map(ServerId);
     let value = VALUES.into_iter().find(|&value| acceptors.clone().all(|id| accepted(id) != Some(value)))?;
@@ -75,7 +75,7 @@ pub fn line_towards_rivals(model: &SingleDecree, random: &mut Random) -> Option<
 }
 
 /// What is chosen, and what the last two proposers cannot propose. That shows how they count promises.
-pub fn probes(model: &SingleDecree) -> Vec<String> {
+pub(super) fn probes(model: &SingleDecree) -> Vec<String> {
     let mut lines = vec![format!("expect {} is chosen", model.chosen().unwrap_or("nothing"))];
     for id in BTreeSet::from_iter(model.owners.values().rev().take(2).copied()) {
         let forbidden = VALUES.into_iter().find(|&value| !model.can_propose(id, value));
@@ -85,7 +85,7 @@ pub fn probes(model: &SingleDecree) -> Vec<String> {
 }
 
 /// The probes say what is chosen, so this says what is not.
-pub fn random_expectation(model: &SingleDecree, random: &mut Random) -> Option<String> {
+pub(super) fn random_expectation(model: &SingleDecree, random: &mut Random) -> Option<String> {
     let value = random.pick(VALUES).filter(|&value| model.chosen() != Some(value))?;
     Some(format!("expect {value} is not chosen"))
 }

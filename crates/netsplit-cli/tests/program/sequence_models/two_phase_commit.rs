@@ -9,16 +9,16 @@ use super::scripted::{Outbox, Script};
 use super::two_phase_commit_lines::{self, Action};
 use super::{Rejection, require};
 
-pub const COORDINATOR: ServerId = ServerId(0);
+pub(super) const COORDINATOR: ServerId = ServerId(0);
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Decision {
+pub(super) enum Decision {
     Commit,
     Abort,
 }
 
 #[derive(Clone, Copy)]
-pub enum Message {
+pub(super) enum Message {
     Prepare,
     Vote {
         is_yes: bool,
@@ -48,7 +48,7 @@ impl Payload for Message {
 
 /// All of this is on disk.
 #[derive(Clone, Default)]
-pub struct Server {
+pub(super) struct Server {
     will_vote_no: bool,
     has_voted_yes: bool,
     /// Never changes once it is set.
@@ -56,7 +56,7 @@ pub struct Server {
 }
 
 impl Server {
-    pub fn state(&self) -> &'static str {
+    pub(super) fn state(&self) -> &'static str {
         match self.decision {
             Some(Decision::Commit) => "committed",
             Some(Decision::Abort) => "aborted",
@@ -81,7 +81,7 @@ impl Server {
 }
 
 #[derive(Clone)]
-pub struct TwoPhaseCommit {
+pub(super) struct TwoPhaseCommit {
     pub servers: Vec<Server>,
     /// The participants whose yes the coordinator has. Lost when it crashes.
     yes_votes: BTreeSet<ServerId>,
@@ -169,12 +169,12 @@ impl Script for TwoPhaseCommit {
 }
 
 impl TwoPhaseCommit {
-    pub fn participants(&self) -> impl Iterator<Item = ServerId> + use<> {
+    pub(super) fn participants(&self) -> impl Iterator<Item = ServerId> + use<> {
         (1..self.servers.len()).map(ServerId)
     }
 
     /// Whether the server has neither voted yes nor decided.
-    pub fn is_working(&self, id: ServerId) -> bool {
+    pub(super) fn is_working(&self, id: ServerId) -> bool {
         let server = &self.servers[id.0];
         !server.has_voted_yes && server.decision.is_none()
     }

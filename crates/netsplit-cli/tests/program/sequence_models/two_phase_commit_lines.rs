@@ -6,7 +6,7 @@ use super::network::ServerId;
 use super::random::Random;
 use super::two_phase_commit::{COORDINATOR, TwoPhaseCommit};
 
-pub enum Action {
+pub(super) enum Action {
     WillVoteNo,
     Prepares,
     Commits,
@@ -29,7 +29,7 @@ impl Display for Action {
     }
 }
 
-pub fn random_action(model: &TwoPhaseCommit, random: &mut Random) -> Option<(ServerId, Action)> {
+pub(super) fn random_action(model: &TwoPhaseCommit, random: &mut Random) -> Option<(ServerId, Action)> {
     let participant = random.pick(model.participants())?;
     // The manual does not say what happens if a participant asks itself.
     let other = random.pick((0..model.servers.len()).map(ServerId).filter(|&id| id != participant))?;
@@ -56,7 +56,7 @@ fn prevents_commit(model: &TwoPhaseCommit, subject: ServerId, action: &Action) -
 }
 
 /// The probes say which state each server is in, so this says which it is not in.
-pub fn random_expectation(model: &TwoPhaseCommit, random: &mut Random) -> Option<String> {
+pub(super) fn random_expectation(model: &TwoPhaseCommit, random: &mut Random) -> Option<String> {
     let (id, server) = random.pick(model.servers.iter().enumerate())?;
     let state = random.pick(["working", "prepared", "committed", "aborted"])?;
     (state != server.state()).then(|| format!("expect {} is not {state}", ServerId(id)))

@@ -19,7 +19,7 @@ impl Protocol for Led {
 }
 
 params! {
-    pub struct Config(settings, _topology) {}
+    pub(crate) struct Config(settings, _topology) {}
 
     client_timeout: SimDuration = duration(MS, 1_000 * MS), "How long a client waits before it gives up.";
     client_retry: SimDuration = duration(MS, 100 * MS), "How long a client waits for one server.";

@@ -26,7 +26,6 @@ type Renamed<'a> = &'a [(&'a str, &'a str)];
 
 impl RunRecord {
     /// A run of this map, with the usual load.
-    #[doc(hidden)]
     pub fn from_map(title: &str, map: &Map) -> Result<Self, Problem> {
         map.check()?;
         // The protocol is named afterwards, because the page may not have loaded it yet.
@@ -43,7 +42,6 @@ impl RunRecord {
     /// Replaces the map. Faults, regions, loads and retry policies follow their nodes by the names of the parts;
     /// `renamed` has the old and the new name of each renamed part. What no longer fits is dropped. On error,
     /// nothing changes.
-    #[doc(hidden)]
     pub fn set_map(&mut self, map: &Map, renamed: &[(&str, &str)]) -> Result<(), Problem> {
         let map = with_fitting_changes(map, renamed)?;
         let text = text_of(&map)?;
@@ -58,7 +56,6 @@ impl RunRecord {
 
     /// Lists `after` among the map's changes, and returns the orders that switch to it from `before`. They
     /// belong at one instant.
-    #[doc(hidden)]
     pub fn add_change(&mut self, before: &Part, after: &Part) -> Result<Vec<Intervention>, Problem> {
         let mut map = self.scenario.map().transpose()?.unwrap_or_default();
         let change = Part { at: None, ..after.clone() };

@@ -31,13 +31,11 @@ pub fn settings_at(map: &Map, run: &dyn Run, name: &str) -> Option<Part> {
 
 impl Scenario {
     /// Whether it runs a service map, which then fixes its servers and clients.
-    #[doc(hidden)]
     pub fn has_map(&self) -> bool {
         self.protocol == services::NAME
     }
 
     /// Its service map.
-    #[doc(hidden)]
     pub fn map(&self) -> Option<Result<Map, Problem>> {
         self.extension.map.as_ref().map(|embedded| Map::of(embedded).cloned())
     }

@@ -29,7 +29,6 @@ const MOST_FAULTS: usize = 30;
 
 /// One line of a story.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct StoryLine {
     /// The event or intervention that it describes.
     pub moment: Moment,

@@ -19,7 +19,6 @@ const MOST_NAMED: usize = 4;
 
 /// One fault.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Fault {
     /// The clause that follows “while”: `Frankfurt was cut off`.
     pub clause: String,

@@ -27,7 +27,6 @@ impl Figures {
     }
 
     /// The measurements behind the figures.
-    #[doc(hidden)]
     pub fn summary(&self) -> &Summary {
         &self.summary
     }
@@ -46,19 +45,16 @@ impl Figures {
     }
 
     /// Formats their mean latency.
-    #[doc(hidden)]
     pub fn mean(&self) -> String {
         self.summary.mean().map_or_else(|| NOTHING.to_owned(), format::duration)
     }
 
     /// Formats the share of the ended requests that failed: `17 %`.
-    #[doc(hidden)]
     pub fn failed(&self) -> String {
         self.summary.failed_share().map_or_else(|| NOTHING.to_owned(), share)
     }
 
     /// Formats the goodput: `308/s`.
-    #[doc(hidden)]
     pub fn goodput(&self) -> String {
         match self.summary.goodput() {
             None => NOTHING.to_owned(),

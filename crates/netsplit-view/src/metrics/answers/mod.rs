@@ -28,7 +28,6 @@ use crate::stage::{graph, regions};
 pub use faults::Fault;
 pub use figures::Figures;
 pub use question::{BadQuestion, Clients, Operations, Phase, Question, Split};
-#[doc(hidden)]
 pub use report::Report;
 
 /// The median.
@@ -146,7 +145,6 @@ impl Answers {
     }
 
     /// What must be measured to answer a question, in this run or with another seed.
-    #[doc(hidden)]
     pub fn query(&self, question: &Question) -> Query {
         let fault = question.fault.unwrap_or(usize::MAX);
         let period = match question.phase {

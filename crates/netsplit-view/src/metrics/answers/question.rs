@@ -152,7 +152,6 @@ impl FromStr for Question {
 
 impl Question {
     /// The question that a run opens on: about its writes, or about its reads if its loads only read.
-    #[doc(hidden)]
     pub fn opening(record: &RunRecord) -> Self {
         let load = &record.scenario.extension.load;
         let only_reads = !load.is_empty()

@@ -11,7 +11,6 @@ use crate::format;
 use crate::text::outage;
 
 /// The figures for each cell of a table.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Report {
     cells: Vec<Cell>,
@@ -62,7 +61,6 @@ impl Report {
 }
 
 /// The questions that these methods take must be [valid for the run](Answers::nearest).
-#[doc(hidden)]
 impl Answers {
     /// A question for each group of clients in each phase.
     pub fn cells(&self, question: &Question) -> Vec<Question> {

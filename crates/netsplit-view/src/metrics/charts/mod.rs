@@ -20,7 +20,6 @@ pub use shades::Shade;
 
 /// The charts of one run, or of two runs on shared scales.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Charts {
     /// The known part of the runs.
     pub window: Window,
@@ -32,7 +31,6 @@ pub struct Charts {
 
 /// One chart of one run.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Chart {
     /// `Load`, after the run's name if there are two.
     pub title: String,
@@ -50,7 +48,6 @@ pub struct Chart {
 
 /// A stretch of time.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Stretch {
     /// The left and right edges.
     pub x: (f64, f64),
@@ -60,7 +57,6 @@ pub struct Stretch {
 
 /// One quantity over time.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Line {
     /// `goodput`.
     pub name: &'static str,
@@ -73,7 +69,7 @@ pub struct Line {
 
 impl Chart {
     /// The number of the stretch at a position, if the run is known there.
-    pub fn stretch_at(&self, x: f64) -> Option<usize> {
+    pub(crate) fn stretch_at(&self, x: f64) -> Option<usize> {
         self.stretches.iter().rposition(|stretch| (stretch.x.0..=stretch.x.1).contains(&x))
     }
 

@@ -9,7 +9,6 @@ use crate::timeline::{self, Window};
 
 /// A shaded period.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Shade {
     /// The left and right edges.
     pub x: (f64, f64),

@@ -11,7 +11,7 @@ use crate::svg::element::Content;
 use crate::svg::measure::{self, Weight};
 
 /// The size of all text but subscripts, which is 9 points where the diagram has its [print width](crate::picture::PRINT_WIDTH).
-pub const FONT_SIZE: f64 = 12.0;
+pub(crate) const FONT_SIZE: f64 = 12.0;
 /// A subscript that is nearly as large as its value would be read as a further digit.
 pub(crate) const SUBSCRIPT_SIZE: f64 = 9.0;
 /// How far its baseline is below that of the value.

@@ -226,7 +226,7 @@ impl Story {
     }
 
     /// What a file draws of the story of this draft. An expectation that is met only tests the figure.
-    pub fn for_file(&self, draft: &Draft) -> Self {
+    pub(crate) fn for_file(&self, draft: &Draft) -> Self {
         let mut story = self.clone();
         for ((step, line), section) in (1..).zip(draft.steps()).zip(&mut story.sections) {
             section.remarks.retain(|remark| remark.style != TextStyle::Aside);

@@ -7,7 +7,7 @@ use crate::spacetime::hit::Plot;
 /// Space above the lanes, for wall labels.
 pub const TOP: f64 = 18.0;
 /// Space below the lanes, for time labels.
-pub const BOTTOM: f64 = 20.0;
+pub(crate) const BOTTOM: f64 = 20.0;
 /// Space on both sides of the lanes, so that a letter at either end is fully visible.
 pub const MARGIN: f64 = 12.0;
 

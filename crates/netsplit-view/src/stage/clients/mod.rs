@@ -1,6 +1,5 @@
 //! What a client shows: its results, and which of them are stale.
 
 pub(crate) mod client_group;
-#[doc(hidden)]
 pub mod results;
 pub(crate) mod stale_reads;

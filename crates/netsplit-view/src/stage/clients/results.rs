@@ -76,7 +76,6 @@ pub(in crate::stage) fn lines(
 }
 
 /// The requests whose results are reported: all but those that have led to a sequence's typed logs.
-#[doc(hidden)]
 pub fn reported(run: &dyn Run) -> impl DoubleEndedIterator<Item = &OpRow> + Clone {
     let (sequence, now) = (run.extension().sequence.as_deref(), run.now());
     let has_led_to_logs =

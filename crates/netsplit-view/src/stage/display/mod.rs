@@ -53,7 +53,6 @@ pub static DISPLAYS: LazyPart<Displays> = lazy!(
 
 /// What a presentation adds to the stage.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Drawing {
     /// The ring or tree and the arrows, which lie under the walls.
     pub lines: Content,

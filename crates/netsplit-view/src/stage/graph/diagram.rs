@@ -92,7 +92,7 @@ impl Diagram {
     }
 
     /// Whether both ends of a link are in one card.
-    pub fn is_inside_card(&self, link: Link) -> bool {
+    pub(crate) fn is_inside_card(&self, link: Link) -> bool {
         self.cards.iter().any(|card| card.members.contains(&link.from) && card.members.contains(&link.to))
     }
 }

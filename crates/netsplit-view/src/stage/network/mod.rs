@@ -1,6 +1,5 @@
 //! Links, and the messages in flight on them.
 
-#[doc(hidden)]
 pub mod faces;
 pub mod flights;
 pub mod link_picture;

@@ -2,9 +2,7 @@
 
 pub(crate) mod elections;
 pub(crate) mod emphasis;
-#[doc(hidden)]
 pub mod held_values;
-#[doc(hidden)]
 pub mod node_labels;
 pub mod node_picture;
 pub(crate) mod stores;

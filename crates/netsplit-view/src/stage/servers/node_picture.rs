@@ -50,7 +50,6 @@ const CAPTION_LETTER: f64 = 6.4;
 pub(in crate::stage) const LEAST_WITH_CAPTION: f64 = 20.0;
 
 /// What the drawing of a server needs to know besides its [`NodePicture`].
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct NodeFacts {
     pub(crate) is_liar: bool,
@@ -322,7 +321,7 @@ pub(crate) fn role_of(run: &dyn Run, position: u16) -> RolePicture {
 }
 
 /// A one-word status label; empty for a running node.
-pub fn status_text(status: Status) -> &'static str {
+pub(crate) fn status_text(status: Status) -> &'static str {
     match status {
         Status::Up => "",
         Status::Paused => say!("paused"),

@@ -27,7 +27,6 @@ impl Board {
     }
 
     /// The board of a stage that has rows of these heights above and below its drawing.
-    #[doc(hidden)]
     pub fn with_rows(width: f64, height: f64, head: f64, foot: f64) -> Self {
         let element = StageSize { width, height };
         let size = StageSize { width: width.max(1.0), height: (height - head - PADDING - foot).max(1.0) };
@@ -35,7 +34,6 @@ impl Board {
     }
 
     /// The board of one of two stages. Its verdicts are outside it, so one line of narration is its only row.
-    #[doc(hidden)]
     pub fn of_pane(width: f64, height: f64) -> Self {
         let top = PADDING + if height < LOW { 0.0 } else { 26.0 };
         let size = StageSize { width: width.max(1.0), height: (height - top - 4.0).max(1.0) };
@@ -43,7 +41,6 @@ impl Board {
     }
 
     /// The heights of the rows above and below the box, as the variables of `stage_rows.css`.
-    #[doc(hidden)]
     pub fn row_style(&self) -> String {
         let (head, foot) = (self.origin.y - PADDING, self.element.height - self.origin.y - self.size.height);
         format!("--head-height: {}px; --foot-height: {}px", head.round() as u32, foot.round() as u32)

@@ -2,7 +2,6 @@
 
 pub mod board;
 pub mod layout;
-#[doc(hidden)]
 pub mod overlap;
 pub(super) mod placing;
 pub mod regions;

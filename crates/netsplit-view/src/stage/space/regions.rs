@@ -108,7 +108,7 @@ pub fn wall_round(regions: &Regions, position: usize, topology: Topology) -> (BT
 }
 
 /// The region that a wall with these cuts encloses.
-pub fn cut_off_by(cuts: &BTreeSet<Link>, regions: &Regions, topology: Topology) -> Option<usize> {
+pub(crate) fn cut_off_by(cuts: &BTreeSet<Link>, regions: &Regions, topology: Topology) -> Option<usize> {
     let round = (0..regions.0.len())
         .filter(|position| !cuts.is_empty() && wall_round(regions, *position, topology).0 == *cuts);
     // With two regions, each is cut off from the other; by convention, name the smaller one.
@@ -132,7 +132,6 @@ pub fn add_outage(record: &mut RunRecord, position: usize) {
 }
 
 /// Removes the wall that [`add_outage`] has added, if any, and returns its id.
-#[doc(hidden)]
 pub fn remove_outage(record: &mut RunRecord) -> Option<WallId> {
     let (regions, topology) = (record.regions()?, record.scenario.topology());
     let id = record.script.iter().find_map(|entry| match &entry.what {

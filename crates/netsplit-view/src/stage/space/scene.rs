@@ -42,7 +42,6 @@ pub fn sketches_at(script: &[Entry], applied: usize) -> Sketches {
 
 /// The sketches at the cursor of a record's run, including those of the walls that fault rules have raised
 /// around regions.
-#[doc(hidden)]
 pub fn sketches_of(record: &RunRecord, run: &dyn Run) -> Sketches {
     let mut sketches = sketches_at(&record.script, run.own_before(run.applied()));
     let Some(all) = record.regions().filter(|all| all.0.len() > 1) else { return sketches };

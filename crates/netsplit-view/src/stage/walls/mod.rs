@@ -2,10 +2,8 @@
 
 pub(super) mod band;
 pub mod groups;
-#[doc(hidden)]
 pub mod sides;
 pub mod wall;
-#[doc(hidden)]
 pub mod wall_form;
 pub mod wall_lines;
 pub mod wall_picture;

@@ -88,7 +88,6 @@ fn bar_place(link: Link, layout: &Layout) -> f64 {
 }
 
 /// The bars of every active wall that is shown as bars, in pixels.
-#[doc(hidden)]
 pub fn bars(run: &dyn Run, scene: &Scene, board: &Board) -> BTreeMap<WallId, Vec<WallLines>> {
     let of_wall = |(id, cuts): (WallId, BTreeSet<Link>)| match WallForm::of(scene, id, &cuts) {
         WallForm::Bars(links) => {

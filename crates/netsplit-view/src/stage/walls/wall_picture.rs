@@ -46,7 +46,6 @@ pub struct WallPicture {
 
 impl WallPicture {
     /// The points that the wall's label is placed beside, in pixels.
-    #[doc(hidden)]
     pub fn label_anchors(&self, board: &Board) -> Vec<Point> {
         let anchors =
             if self.path.is_empty() { std::slice::from_ref(&self.label_at) } else { &self.path[..] };
@@ -55,7 +54,6 @@ impl WallPicture {
 
     /// The upper left corner of a button on the wall, as far from all nodes as possible. Unlike a label, it does not
     /// give way to words, so it stays where a finger expects it.
-    #[doc(hidden)]
     pub fn button_place(&self, layout: &Layout, board: &Board, (width, height): (f64, f64)) -> Point {
         let (line, half) = (self.label_anchors(board), Point::new(width / 2.0, height / 2.0));
         let (least, most) = (board.origin + half, board.to_px(Point::new(1_000.0, 1_000.0)) - half);
@@ -90,7 +88,6 @@ pub struct SideText {
 }
 
 /// A [`SideText`] in parts, so that it can be shortened.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 pub struct SideLabel {
     pub(crate) at: Point,

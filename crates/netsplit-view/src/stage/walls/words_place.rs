@@ -97,7 +97,6 @@ impl Area {
 }
 
 /// What labels keep clear of.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 pub struct Obstacles {
     taken: Vec<Area>,
@@ -137,7 +136,6 @@ pub(crate) struct PlacedSide {
 
 impl<'board> WordsPlace<'board> {
     /// Places the labels of these sides near their preferred positions. `walls` are the wall lines in pixels.
-    #[doc(hidden)]
     pub fn around(
         labels: &NodeLabels,
         picture: &StagePicture,
@@ -149,7 +147,6 @@ impl<'board> WordsPlace<'board> {
     }
 
     /// The same, for a caller that places labels again only when its arguments have changed.
-    #[doc(hidden)]
     pub fn avoiding(
         Obstacles { taken, links }: Obstacles,
         sides: &[SideLabel],

@@ -16,7 +16,7 @@ use crate::widgets::field::choice;
 
 /// The entry being edited.
 #[derive(Clone, PartialEq, Properties)]
-pub struct WhatProps {
+pub(super) struct WhatProps {
     /// The model and its messages.
     pub app: AppHandle,
     /// Its index in the fault schedule.
@@ -34,7 +34,7 @@ const CRASHES: [(CrashKind, &str); 3] = [
 
 /// The form for an entry's intervention. It is a component because typed input is applied only on request.
 #[component]
-pub fn WhatForm(props: &WhatProps) -> Html {
+pub(super) fn WhatForm(props: &WhatProps) -> Html {
     let typed = use_state(|| {
         Typed::of(&props.what, props.app.read(|model| RequestOptions::of(model.session().run())))
     });

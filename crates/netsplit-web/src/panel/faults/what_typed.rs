@@ -18,7 +18,7 @@ use crate::widgets::field::field;
 
 /// Input that has not been applied yet.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Typed {
+pub(super) enum Typed {
     /// How a link behaves.
     Link(Box<LinkEntry>),
     /// An operation.
@@ -31,7 +31,7 @@ pub enum Typed {
 
 impl Typed {
     /// The initial field values.
-    pub fn of(what: &Intervention, asks: RequestOptions) -> Self {
+    pub(super) fn of(what: &Intervention, asks: RequestOptions) -> Self {
         match what {
             Intervention::SetLink(link, model) => {
                 Self::Link(Box::new(LinkEntry::alone(*link, model.clone())))
@@ -58,7 +58,7 @@ impl Typed {
     }
 
     /// Renders the fields; `put` receives the input. Returns `None` if there is nothing to type.
-    pub fn fields(&self, app: &AppHandle, put: &Callback<Self>) -> Option<Html> {
+    pub(super) fn fields(&self, app: &AppHandle, put: &Callback<Self>) -> Option<Html> {
         match self {
             Self::Link(entry) => Some(entry.fields(&put.reform(|entry| Self::Link(Box::new(entry))))),
             Self::Request(entry) => Some(entry.fields(app, &put.reform(Self::Request))),
@@ -72,7 +72,7 @@ impl Typed {
     }
 
     /// The resulting intervention, or an error message.
-    pub fn done(&self, before: &Intervention) -> Result<Intervention, String> {
+    pub(super) fn done(&self, before: &Intervention) -> Result<Intervention, String> {
         let done = match (self, before) {
             (Self::Link(entry), _) => entry.done().map(|mut done| done.swap_remove(0)),
             (Self::Request(entry), _) => Ok(entry.done().swap_remove(0)),

@@ -69,7 +69,7 @@ fn group(shown: &HistoryPanelData, number: usize, lane: &Lane, stop: Option<Row>
 }
 
 /// The DOM id of an operation's element, used to focus it.
-pub fn element_id(row: Row) -> String {
+pub(crate) fn element_id(row: Row) -> String {
     ["history-op-", &row.to_string()].concat()
 }
 

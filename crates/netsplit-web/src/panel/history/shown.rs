@@ -63,7 +63,7 @@ pub struct Claim {
 
 impl Claim {
     /// Its symbol and what that means.
-    pub fn symbol_and_name(self) -> (char, &'static str) {
+    pub(crate) fn symbol_and_name(self) -> (char, &'static str) {
         match self.status {
             Status::Ok if self.is_partial => ('~', say!("no violation in the first part")),
             Status::Ok => (Status::Ok.sign(), say!("no violation so far")),

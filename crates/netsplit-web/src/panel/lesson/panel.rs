@@ -28,7 +28,7 @@ pub struct LessonProps {
 
 /// The lesson that is open.
 #[component]
-pub fn LessonPanel(props: &LessonProps) -> Html {
+pub(crate) fn LessonPanel(props: &LessonProps) -> Html {
     let heading = use_node_ref();
     let before = use_mut_ref(|| None);
     let revealed = use_mut_ref(|| None);

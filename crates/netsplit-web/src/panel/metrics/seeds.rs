@@ -37,7 +37,7 @@ type Parked = Cell<Option<(Rc<RunRecord>, ManySeeds)>>;
 
 /// The properties of the seed sweep component.
 #[derive(Clone, PartialEq, Properties)]
-pub struct SeedsProps {
+pub(super) struct SeedsProps {
     /// The model and its messages.
     pub app: AppHandle,
     /// The run to sweep, without its seed. Results are discarded when it changes.
@@ -52,7 +52,7 @@ pub(super) fn without_seed(record: &RunRecord) -> RunRecord {
 }
 
 /// The component that runs one scenario over many seeds.
-pub struct ManySeeds {
+pub(super) struct ManySeeds {
     count: u64,
     /// The sweep, or why it could not start.
     sweep: Option<Result<Sweep, Box<dyn Error>>>,
@@ -64,7 +64,7 @@ struct Sweep {
 }
 
 /// A message to the component.
-pub enum SeedsMsg {
+pub(super) enum SeedsMsg {
     /// Sets the number of seeds.
     Count(u64),
     /// Starts the sweep.

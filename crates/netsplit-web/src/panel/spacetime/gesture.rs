@@ -63,7 +63,7 @@ impl Gesture {
     }
 
     /// Returns whether a drag is in progress.
-    pub fn is_moved(&self) -> bool {
+    pub(crate) fn is_moved(&self) -> bool {
         self.moved && !self.down.is_empty()
     }
 }

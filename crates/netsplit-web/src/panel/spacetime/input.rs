@@ -91,7 +91,7 @@ impl DiagramInput {
     }
 
     /// Shows the name of the item under the pointer, if any. Returns whether a click would select it.
-    pub fn hover(&self, at: Option<Point>) -> bool {
+    pub(crate) fn hover(&self, at: Option<Point>) -> bool {
         let target = at.and_then(|at| Some((at, self.under(at)?)));
         let selects = target.is_some_and(|(_, target)| selection(target).is_some());
         let known = self.brush.borrow().hovered.as_ref().map(|highlight| highlight.target);
@@ -138,7 +138,7 @@ impl DiagramInput {
     }
 
     /// Moves the focus, or pans the window if there is no further item in that direction.
-    pub fn rove(&self, way: Direction) {
+    pub(crate) fn rove(&self, way: Direction) {
         let Some((picture, place)) = self.brush.borrow().seen() else { return };
         let stops = keyboard_focus::stops(&picture);
         let from = self.brush.borrow().focused.as_ref().map(|(stop, _)| *stop);
@@ -200,7 +200,7 @@ impl DiagramInput {
     }
 
     /// Called when focus leaves the diagram.
-    pub fn blur(&self) {
+    pub(crate) fn blur(&self) {
         self.brush.borrow_mut().focused = None;
         self.repaint();
     }

@@ -20,7 +20,7 @@ pub enum KeyAction {
 }
 
 /// The action for a key, with or without Shift.
-pub fn key_action(key: &str, shift: bool) -> Option<KeyAction> {
+pub(crate) fn key_action(key: &str, shift: bool) -> Option<KeyAction> {
     Some(match key {
         "ArrowLeft" => KeyAction::Rove(Direction::Left),
         "ArrowRight" => KeyAction::Rove(Direction::Right),

@@ -13,7 +13,7 @@ use crate::browser::window;
 
 /// Listens for as long as the component lives.
 #[hook]
-pub fn use_listeners(input: &DiagramInput) {
+pub(crate) fn use_listeners(input: &DiagramInput) {
     let input = input.clone();
     use_effect_with((), move |()| {
         let listeners = input.plot.cast::<Element>().map(|plot| listen(&plot, &input));

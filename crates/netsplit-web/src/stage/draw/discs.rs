@@ -15,7 +15,7 @@ use super::colours::Colours;
 
 /// A cache of drawn discs, all of one size.
 #[derive(Default)]
-pub struct Discs {
+pub(super) struct Discs {
     known: Vec<(Kind, HtmlCanvasElement)>,
     radius: f64,
     ratio: f64,
@@ -29,12 +29,12 @@ const MOST_KEPT: usize = 200;
 
 impl Discs {
     /// Clears the cache after a change of colours.
-    pub fn clear(&mut self) {
+    pub(super) fn clear(&mut self) {
         self.known.clear();
     }
 
     /// Sets the radius and the device pixel ratio.
-    pub fn fit(&mut self, radius: f64, ratio: f64) {
+    pub(super) fn fit(&mut self, radius: f64, ratio: f64) {
         if (self.radius, self.ratio) != (radius, ratio) {
             (self.radius, self.ratio) = (radius, ratio);
             self.clear();
@@ -42,7 +42,7 @@ impl Discs {
     }
 
     /// Draws a message's word, or else its disc, centred at `at`.
-    pub fn draw(
+    pub(super) fn draw(
         &mut self,
         context: &CanvasRenderingContext2d,
         dot: &Dot,
@@ -171,7 +171,7 @@ const fn is_hollow(look: DotLook) -> bool {
 }
 
 /// Sets the font for letters on discs of this radius and for the numbers beside them.
-pub fn set_font(context: &CanvasRenderingContext2d, radius: f64) {
+pub(crate) fn set_font(context: &CanvasRenderingContext2d, radius: f64) {
     context.set_font(&["700 ", &svg::num(radius * 1.08), "px system-ui, sans-serif"].concat());
     context.set_text_align("center");
     context.set_text_baseline("middle");

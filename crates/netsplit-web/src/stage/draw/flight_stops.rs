@@ -32,7 +32,7 @@ pub struct FlightProps<'a> {
 }
 
 /// Focusable stand-ins for messages.
-pub fn flight_stops(props: &FlightProps<'_>) -> Html {
+pub(crate) fn flight_stops(props: &FlightProps<'_>) -> Html {
     let radius = svg::num((props.radius + 3.0).max(12.0));
     let first = props.stops.first().map(|stop| stop.id);
     let tab = props.stop.filter(|id| props.stops.iter().any(|stop| stop.id == *id)).or(first);

@@ -131,7 +131,7 @@ pub const PRESETS: [Preset; 5] = [
 
 impl Preset {
     /// The form's values with this preset's delay.
-    pub fn put_into(&self, values: &LinkValues) -> LinkValues {
+    pub(crate) fn put_into(&self, values: &LinkValues) -> LinkValues {
         let (kind, first, second) = (self.kind, decimal::local(self.first), decimal::local(self.second));
         LinkValues { kind, first, second, ..values.clone() }
     }
@@ -228,7 +228,12 @@ fn shown_delay(delay: &Delay) -> (DelayKind, String, String) {
 }
 
 /// Parses a number and checks its range.
-pub fn in_range(name: &'static str, text: &str, least: Decimal, most: Decimal) -> Result<Decimal, BadValue> {
+pub(crate) fn in_range(
+    name: &'static str,
+    text: &str,
+    least: Decimal,
+    most: Decimal,
+) -> Result<Decimal, BadValue> {
     let parsed = Decimal::parse(text).filter(|value| (least..=most).contains(value));
     parsed.ok_or(BadValue::OutOfRange { name, least, most })
 }

@@ -12,7 +12,7 @@ use netsplit_view::stage::layout::Layout;
 use netsplit_view::stage::wall::{self, Side};
 
 /// Groups that can be ticked.
-pub const GROUPS: [&str; 3] = ["A", "B", "C"];
+pub(crate) const GROUPS: [&str; 3] = ["A", "B", "C"];
 
 /// The direction of the cut.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -67,7 +67,7 @@ impl Plan {
     }
 
     /// Whether a direction can be chosen: between exactly two groups, A and B.
-    pub fn has_direction(&self) -> bool {
+    pub(crate) fn has_direction(&self) -> bool {
         let uses = |wanted: usize| self.groups.values().any(|group| *group == wanted);
         uses(0) && uses(1) && !uses(2)
     }

@@ -107,7 +107,7 @@ impl StageController {
     }
 
     /// Whether a finger that comes down on this item is left to the browser, to scroll the page around the frame.
-    pub fn scrolls_from(&self, grip: Option<GripName>) -> bool {
+    pub(crate) fn scrolls_from(&self, grip: Option<GripName>) -> bool {
         let is_draggable = !matches!(grip, None | Some(GripName::Link(_) | GripName::Message(_)));
         self.is_framed && self.tool == Tool::Hand && !is_draggable
     }
@@ -118,7 +118,7 @@ impl StageController {
     }
 
     /// Shows what the gesture would do now.
-    pub fn show_preview(&self) {
+    pub(crate) fn show_preview(&self) {
         let off = |preview: &Preview| matches!(preview, Preview::Wall { edit: Edit::New { .. }, off: true });
         // The area beside this stage may be the other stage, which shows the same wall.
         let comparing = self.app.read(|model| model.sides().versus().is_some());
@@ -237,7 +237,7 @@ impl StageController {
     }
 
     /// Creates the wall between the clicked nodes and the others.
-    pub fn raise_sides(&self) {
+    pub(crate) fn raise_sides(&self) {
         let topology = self.scene.layout.topology();
         let group = |id: &NodeId| usize::from(!self.hand.side_a.contains(&self.scene.layout.drawn_as(*id)));
         let mut groups = std::collections::BTreeMap::new();
@@ -256,7 +256,7 @@ impl StageController {
     }
 
     /// The menu for an item. Locked actions show the reason.
-    pub fn menu_of(&self, selection: Selection) -> Option<Menu<MenuAction>> {
+    pub(crate) fn menu_of(&self, selection: Selection) -> Option<Menu<MenuAction>> {
         self.app.read(|model| model.menu(self.side, &self.scene, selection))
     }
 
@@ -325,7 +325,7 @@ impl StageController {
     }
 
     /// Grabs an item to move it with the keyboard.
-    pub fn grab(&self, selection: Selection) {
+    pub(crate) fn grab(&self, selection: Selection) {
         let (grab, told) = match selection {
             Selection::Wall(wall) if self.scene.sketches.contains_key(&wall) => {
                 let (by, angle, about) = (Point::default(), 0.0, self.middle(wall));

@@ -180,7 +180,7 @@ impl Gesture {
     }
 
     /// Returns whether the pointer has moved too far for a click.
-    pub fn is_moved(&self) -> bool {
+    pub(crate) fn is_moved(&self) -> bool {
         self.held.as_ref().is_some_and(|held| held.moved)
     }
 

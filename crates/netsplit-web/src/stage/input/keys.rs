@@ -29,7 +29,12 @@ pub enum KeyAction {
 }
 
 /// The action for a key pressed on the focused item without Ctrl, Alt or Meta.
-pub fn key_action(key: &str, shift: bool, focus: Option<GripName>, grabbed: bool) -> Option<KeyAction> {
+pub(crate) fn key_action(
+    key: &str,
+    shift: bool,
+    focus: Option<GripName>,
+    grabbed: bool,
+) -> Option<KeyAction> {
     if grabbed {
         return while_grabbed(key, shift);
     }

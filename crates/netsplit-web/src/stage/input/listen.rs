@@ -21,7 +21,7 @@ type Latest = Rc<RefCell<Option<StageController>>>;
 
 /// Listens for as long as the component lives.
 #[hook]
-pub fn use_pointer(controller: &StageController) {
+pub(crate) fn use_pointer(controller: &StageController) {
     let latest: Latest = use_mut_ref(|| None);
     *latest.borrow_mut() = Some(controller.clone());
     use_effect_with((), move |()| {
@@ -159,7 +159,7 @@ fn escape(controller: &StageController, event: &Event) {
 }
 
 /// The target and position of a right click or long press.
-pub fn asked_for_menu(controller: &StageController, event: &MouseEvent) -> Option<(Selection, Point)> {
+pub(crate) fn asked_for_menu(controller: &StageController, event: &MouseEvent) -> Option<(Selection, Point)> {
     let at = dom::pixel(&controller.root, event)?;
     let selection = match controller.grip(dom::grip_of_event(event), at) {
         PressTarget::Ground | PressTarget::Palette(_) => return None,

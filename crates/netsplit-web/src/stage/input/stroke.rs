@@ -37,13 +37,13 @@ impl Stroke {
     }
 
     /// Returns whether the stroke is long enough to be deliberate.
-    pub fn is_long_enough(&self) -> bool {
+    pub(crate) fn is_long_enough(&self) -> bool {
         length(&self.points) >= SHORTEST
     }
 }
 
 /// Returns the loop that a stroke forms, either by crossing itself or because its ends meet.
-pub fn closed_loop(points: &[Point]) -> Option<Vec<Point>> {
+pub(crate) fn closed_loop(points: &[Point]) -> Option<Vec<Point>> {
     let crossing = self_crossing(points);
     let round = crossing.or_else(|| ends_meet(points).then(|| points.to_vec()))?;
     (area(&round) >= SMALLEST_LOOP).then_some(round)

@@ -133,7 +133,7 @@ fn lossy(model: &LinkModel) -> LinkModel {
 }
 
 /// Returns whether the tool can act on messages.
-pub const fn takes_messages(tool: Tool) -> bool {
+pub(crate) const fn takes_messages(tool: Tool) -> bool {
     matches!(tool, Tool::Hand | Tool::Lose)
 }
 
@@ -179,7 +179,7 @@ pub fn hint(tool: Tool, first: Option<NodeId>, chosen: usize) -> Option<String> 
 }
 
 /// Returns the grip of the message under the pointer if the tool acts on messages, and the ground otherwise.
-pub fn grip_of_message(tool: Tool, found: Option<MessageId>) -> PressTarget {
+pub(crate) fn grip_of_message(tool: Tool, found: Option<MessageId>) -> PressTarget {
     found.filter(|_| takes_messages(tool)).map_or(PressTarget::Ground, PressTarget::Message)
 }
 

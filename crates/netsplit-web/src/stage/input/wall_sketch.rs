@@ -16,7 +16,12 @@ const HALF: f64 = 160.0;
 
 /// Returns the sketch that results from an edit; `standing` is the wall's previous sketch, if any. Returns
 /// `None` for a zero-length stroke or a wall that was never drawn.
-pub fn sketch_of(edit: &Edit, board: &Board, layout: &Layout, standing: Option<&Sketch>) -> Option<Sketch> {
+pub(crate) fn sketch_of(
+    edit: &Edit,
+    board: &Board,
+    layout: &Layout,
+    standing: Option<&Sketch>,
+) -> Option<Sketch> {
     match edit {
         Edit::New { way, drawn } => drawn_anew(drawn, *way == WallDirection::One, board, layout),
         Edit::Reshape { about, angle, by, .. } => {

@@ -12,7 +12,7 @@ use crate::state::session::{FoundRun, Place};
 
 impl Model {
     /// Whether the user may search. A found run has its own seed and faults, and gives the verdict away.
-    pub fn allows_search(&self) -> bool {
+    pub(crate) fn allows_search(&self) -> bool {
         let is_free =
             [Lock::Faults, Lock::Script, Lock::Seed].iter().all(|lock| self.closed(*lock).is_none());
         let awaits_prediction = self.options.verdict == Verdict::AfterPrediction && self.keeps_verdict();

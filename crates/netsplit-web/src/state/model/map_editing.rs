@@ -95,7 +95,7 @@ impl Model {
     }
 
     /// Whether the cursor has left the start. A seek to time 0 ends within the first microsecond.
-    pub fn is_underway(&self) -> bool {
+    pub(crate) fn is_underway(&self) -> bool {
         self.bound_for() > end_of_micro(SimTime::ZERO)
     }
 

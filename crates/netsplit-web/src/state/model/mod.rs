@@ -171,7 +171,7 @@ impl Model {
     }
 
     /// Whether the cursor is where the run was opened, or at its start.
-    pub fn is_at_opening(&self) -> bool {
+    pub(crate) fn is_at_opening(&self) -> bool {
         let run = self.sides.active.run();
         run.step() == Step(0) || end_of_micro(run.now()) == end_of_micro(self.ui.opened_at)
     }

@@ -54,7 +54,7 @@ impl Model {
     }
 
     /// Removes and returns the oldest message whose part has loaded.
-    pub fn take_ready(&mut self) -> Option<Msg> {
+    pub(crate) fn take_ready(&mut self) -> Option<Msg> {
         let ready = self.ui.waiting.iter().position(|(part, _)| part.0.missing().is_none())?;
         Some(self.ui.waiting.remove(ready).1)
     }

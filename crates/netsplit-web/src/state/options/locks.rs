@@ -27,7 +27,7 @@ pub enum Lock {
 }
 
 /// Every lock with its name in the URL.
-pub const LOCKS: [(&str, Lock); 8] = [
+pub(crate) const LOCKS: [(&str, Lock); 8] = [
     ("seed", Lock::Seed),
     ("params", Lock::Params),
     ("flaws", Lock::Flaws),

@@ -172,7 +172,7 @@ fn take<T>(slot: &mut T, read: Option<T>, allowed: &'static str) -> Option<&'sta
 }
 
 /// Parses `0.03` into parts per million, if it is within the slider's range.
-pub fn parse_speed(text: &str) -> Option<Speed> {
+pub(crate) fn parse_speed(text: &str) -> Option<Speed> {
     let speed = Speed(u32::try_from(decimal::parse(text, 6)?).ok()?);
     (SLOWEST..=FASTEST).contains(&speed).then_some(speed)
 }

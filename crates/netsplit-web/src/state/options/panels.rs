@@ -62,12 +62,12 @@ impl Panels {
     }
 
     /// Those of one area.
-    pub fn tabs_in(&self, area: Area) -> Vec<Panel> {
+    pub(crate) fn tabs_in(&self, area: Area) -> Vec<Panel> {
         self.tabs().filter(|panel| panel.area() == area).collect()
     }
 
     /// `wanted` if it is available, otherwise the first panel in the same area of the page.
-    pub fn first_like(&self, wanted: Panel) -> Option<Panel> {
+    pub(crate) fn first_like(&self, wanted: Panel) -> Option<Panel> {
         match self {
             Self::All => Some(wanted),
             Self::Only(some) if some.contains(&wanted) => Some(wanted),

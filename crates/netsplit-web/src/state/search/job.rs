@@ -207,7 +207,7 @@ impl Job {
     }
 
     /// Whether a request to see the found run is still open.
-    pub fn is_requested(&self) -> bool {
+    pub(crate) fn is_requested(&self) -> bool {
         self.is_requested
     }
 

@@ -124,7 +124,7 @@ impl Branch {
     }
 
     /// Advances toward a place by at most `budget` events.
-    pub fn run_towards(&mut self, place: Place, budget: u32) -> Result<Progress, Stopped> {
+    pub(crate) fn run_towards(&mut self, place: Place, budget: u32) -> Result<Progress, Stopped> {
         let before = self.run.step();
         let progress = match place {
             Place::At(time) => self.run.run_until(time.min(self.run.until()), budget),

@@ -13,7 +13,7 @@ type Drawn = (Intervention, Option<Sketch>);
 
 impl Session {
     /// Translates an intervention at the cursor of `other` into its equivalent here, or explains why there is none.
-    pub fn counterpart(
+    pub(crate) fn counterpart(
         &self,
         what: &Intervention,
         sketch: Option<&Sketch>,
@@ -37,7 +37,7 @@ impl Session {
     }
 
     /// Translates an edit to the other run's fault schedule into its equivalent here, or explains why there is none.
-    pub fn counterpart_of_edit(&self, edit: &ScriptEdit, other: &Self) -> Result<ScriptEdit, String> {
+    pub(crate) fn counterpart_of_edit(&self, edit: &ScriptEdit, other: &Self) -> Result<ScriptEdit, String> {
         let line = |index: &usize| {
             self.line_like(other, *index)
                 .ok_or_else(|| say!("its fault schedule has no such line").to_owned())

@@ -32,7 +32,7 @@ pub struct FoundRun {
 
 impl Session {
     /// Shows a found run, in a new branch unless an unchanged one has it. The caller moves the cursor.
-    pub fn show_found(&mut self, found: &Rc<FoundRun>) -> Result<(), OpenError> {
+    pub(crate) fn show_found(&mut self, found: &Rc<FoundRun>) -> Result<(), OpenError> {
         let has_it = |branch: &&Branch| as_found(branch) == Some(found);
         if let Some(id) = self.branches().iter().find(has_it).map(|branch| branch.id) {
             self.show(id);

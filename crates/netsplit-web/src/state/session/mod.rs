@@ -172,12 +172,12 @@ impl Session {
     }
 
     /// Moves a participant on the stage. Presentation only: no cut changes.
-    pub fn move_node(&mut self, node: NodeId, to: Point) {
+    pub(crate) fn move_node(&mut self, node: NodeId, to: Point) {
         self.layout = self.layout.with_moved(node, to);
     }
 
     /// From now on, a client that is cut off from its home uses another server. The past and the cursor stay.
-    pub fn let_clients_reconnect(&mut self) -> Result<(), String> {
+    pub(crate) fn let_clients_reconnect(&mut self) -> Result<(), String> {
         let (now, place) = (self.run().now(), self.branch().place());
         if self.run().extension().reconnect_after.is_some_and(|after| after <= now) {
             return Ok(());
@@ -214,12 +214,12 @@ impl Session {
     }
 
     /// Reduces memory use while the session is hidden. The cursor does not move.
-    pub fn put_away(&mut self) {
+    pub(crate) fn put_away(&mut self) {
         self.branches.current_mut().keep_less();
     }
 
     /// Called when the session is shown again.
-    pub fn take_up(&mut self) {
+    pub(crate) fn take_up(&mut self) {
         self.branches.current_mut().enter();
     }
 
@@ -229,7 +229,7 @@ impl Session {
     }
 
     /// Advances toward a place by at most `budget` events.
-    pub fn run_towards(&mut self, place: Place, budget: u32) -> Result<Progress, Stopped> {
+    pub(crate) fn run_towards(&mut self, place: Place, budget: u32) -> Result<Progress, Stopped> {
         self.branches.current_mut().run_towards(place, budget)
     }
 

@@ -21,7 +21,7 @@ pub(super) const LONGEST_NAME: usize = 40;
 
 /// Briefly describes what one run has that another lacks: `seed 4`, `design = ap`, `n1 crashes`. Returns
 /// `None` if they are the same. `run` is the run of the first record.
-pub fn set_apart(record: &RunRecord, other: &RunRecord, run: &dyn Run) -> Option<String> {
+pub(super) fn set_apart(record: &RunRecord, other: &RunRecord, run: &dyn Run) -> Option<String> {
     by_setup(&record.scenario, &other.scenario, run.about()).or_else(|| by_script(record, other, run))
 }
 

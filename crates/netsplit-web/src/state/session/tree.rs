@@ -8,14 +8,14 @@ use super::branch::{Branch, BranchId, Fork};
 use super::naming::{by_setup, numbered, set_apart};
 
 /// One or more branches, one of which is shown. Each branch comes after its parent.
-pub struct Branches {
+pub(super) struct Branches {
     list: Vec<Branch>,
     current: BranchId,
     next: u32,
 }
 
 /// A branch that was taken out of the tree, so that it can be put back where it was.
-pub struct Removed {
+pub(super) struct Removed {
     pub(super) branch: Branch,
     position: usize,
     children: Vec<BranchId>,

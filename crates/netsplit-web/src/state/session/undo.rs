@@ -46,17 +46,17 @@ impl Session {
     }
 
     /// The action of the next change to undo.
-    pub fn last_done(&self) -> Option<Act> {
+    pub(crate) fn last_done(&self) -> Option<Act> {
         self.history.done.last().map(|(act, _)| *act)
     }
 
     /// The action of the next change to redo.
-    pub fn last_undone(&self) -> Option<Act> {
+    pub(crate) fn last_undone(&self) -> Option<Act> {
         self.history.undone.last().map(|(act, _)| *act)
     }
 
     /// Clears the redo stack after another action.
-    pub fn forget_undone(&mut self) {
+    pub(crate) fn forget_undone(&mut self) {
         self.history.undone.clear();
     }
 
@@ -80,7 +80,7 @@ impl Session {
     }
 
     /// Redoes the most recently undone change. Returns the cursor position from before the undo.
-    pub fn redo(&mut self) -> Result<Option<Place>, OpenError> {
+    pub(crate) fn redo(&mut self) -> Result<Option<Place>, OpenError> {
         let Some((act, change)) = self.history.undone.pop() else { return Ok(None) };
         let (inverse, place) = self.swap(change)?;
         self.history.done.push((act, inverse));

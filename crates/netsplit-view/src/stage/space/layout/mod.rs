@@ -63,7 +63,6 @@ pub struct Sizes {
 
 impl Sizes {
     /// Whether nodes are members of cards, which have no room around their outlines.
-    #[doc(hidden)]
     pub fn is_tight(&self) -> bool {
         self.arc <= self.node
     }
@@ -144,7 +143,6 @@ impl Layout {
     }
 
     /// The diagram, in the layout of a scene whose run has a graph.
-    #[doc(hidden)]
     pub fn diagram(&self) -> Option<&Diagram> {
         self.diagram.as_deref()
     }
@@ -168,13 +166,11 @@ impl Layout {
     }
 
     /// The areas of a presentation's labels and figure, in pixels from the corner of the board's box.
-    #[doc(hidden)]
     pub fn reserved(&self) -> &[Area] {
         self.plan().map(|plan| plan.reserved.as_slice()).unwrap_or_default()
     }
 
     /// Whether an arrow, a ring or a tree stands for this link, so that it shows only if there is something to see.
-    #[doc(hidden)]
     pub fn is_implied(&self, link: Link) -> bool {
         match &self.diagram {
             Some(diagram) => !diagram.is_inside_card(link),
@@ -185,13 +181,11 @@ impl Layout {
     }
 
     /// The participant that this one is drawn as: the first client of its group, or else itself.
-    #[doc(hidden)]
     pub fn drawn_as(&self, id: NodeId) -> NodeId {
         self.drawn_as.get(usize::from(id.index())).copied().filter(|_| id.is_client()).unwrap_or(id)
     }
 
     /// The participants that are drawn as this one; none if it is drawn as another.
-    #[doc(hidden)]
     pub fn members(&self, id: NodeId) -> impl Iterator<Item = NodeId> {
         let may_have_others = id.is_client() && !self.drawn_as.is_empty();
         let others = if may_have_others { self.topology.clients } else { 0 };
@@ -200,7 +194,6 @@ impl Layout {
     }
 
     /// Whether this client is drawn as a group: it has a load, or other clients are drawn as it.
-    #[doc(hidden)]
     pub fn is_group(&self, id: NodeId) -> bool {
         self.loaded.contains(&id) || self.members(id).count() > 1
     }

@@ -143,7 +143,7 @@ pub fn cuts(sketch: &Sketch, layout: &Layout, topology: Topology) -> BTreeSet<Li
 }
 
 /// The links that a wall of this kind cuts if the given nodes are left of it, or inside it.
-pub fn cuts_between(left: &BTreeSet<NodeId>, kind: &Sketch, topology: Topology) -> BTreeSet<Link> {
+pub(crate) fn cuts_between(left: &BTreeSet<NodeId>, kind: &Sketch, topology: Topology) -> BTreeSet<Link> {
     let from_left = !kind.flipped;
     let cut = links(topology)
         .filter(|link| left.contains(&link.from) != left.contains(&link.to))
@@ -163,7 +163,6 @@ pub fn name(cuts: &BTreeSet<Link>, topology: Topology) -> String {
 }
 
 /// Whether a fault rule has raised this wall.
-#[doc(hidden)]
 pub fn owns_wall(run: &dyn Run, id: WallId) -> bool {
     run.script().iter().enumerate().any(|(index, entry)| {
         matches!(entry.what, Intervention::SetWall(wall, _) if wall == id) && run.rule_of(index).is_some()
@@ -198,7 +197,7 @@ pub fn flipped(sketch: &Sketch) -> Sketch {
 }
 
 /// The wall with this node added to its `doors`, or removed if it was there.
-pub fn with_door_toggled(sketch: &Sketch, node: NodeId) -> Sketch {
+pub(crate) fn with_door_toggled(sketch: &Sketch, node: NodeId) -> Sketch {
     let mut sketch = sketch.clone();
     match sketch.doors.binary_search(&node) {
         Ok(at) => drop(sketch.doors.remove(at)),

@@ -121,13 +121,13 @@ pub(in crate::dialog::share) struct Place<'a> {
 
 impl Form {
     /// A form with an unlocked row for each of these parameters.
-    pub fn with_params(names: impl Iterator<Item = &'static str>) -> Self {
+    pub(crate) fn with_params(names: impl Iterator<Item = &'static str>) -> Self {
         let free = |name| Range { name, locked: false, least: String::new(), most: String::new() };
         Self { here: true, ranges: names.map(free).collect(), ..Self::default() }
     }
 
     /// The options that are not the page's defaults, in the order of the documentation.
-    pub fn options(&self) -> Vec<(&'static str, String)> {
+    pub(crate) fn options(&self) -> Vec<(&'static str, String)> {
         let mut options = Vec::new();
         let mut put = |name, chosen: bool, value: String| {
             if chosen {
@@ -159,7 +159,7 @@ impl Form {
     }
 
     /// The URL of the embedded page.
-    pub fn address(&self, place: &Place<'_>) -> String {
+    pub(crate) fn address(&self, place: &Place<'_>) -> String {
         let options = self.options();
         let query = options.iter().map(|(name, value)| ["&", name, "=", &percent::encode(value)].concat());
         [place.page, "?embed=1", &query.collect::<String>(), self.fragment(place)].concat()
@@ -175,7 +175,7 @@ impl Form {
     }
 
     /// The markup to paste into the course page.
-    pub fn markup(&self, place: &Place<'_>) -> String {
+    pub(crate) fn markup(&self, place: &Place<'_>) -> String {
         match self.shape {
             Shape::Frame => self.frame(place),
             Shape::Element => self.element(place),

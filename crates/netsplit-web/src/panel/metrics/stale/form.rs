@@ -10,7 +10,7 @@ use netsplit_words::say;
 
 /// The inputs of the form.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Form {
+pub(super) struct Form {
     /// W, A, R and S, as typed.
     pub legs: [String; 4],
     /// N.
@@ -53,7 +53,7 @@ pub enum Edit {
 
 /// The parsed form.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ParsedForm {
+pub(super) struct ParsedForm {
     /// The model.
     pub setting: Setting,
     /// The largest t; `None` to continue for as long as the curve rises.
@@ -61,7 +61,7 @@ pub struct ParsedForm {
 }
 
 /// A field and its parse error.
-pub type Wrong = (Field, String);
+pub(super) type Wrong = (Field, String);
 
 impl Default for Form {
     /// The paper's fit for disks, with which staleness is easy to see.
@@ -81,7 +81,7 @@ impl Default for Form {
 
 impl Form {
     /// Applies an edit.
-    pub fn edit(&mut self, edit: Edit) {
+    pub(super) fn edit(&mut self, edit: Edit) {
         match edit {
             Edit::Type(Field::Leg(leg), text) => self.legs[leg] = text,
             Edit::Type(Field::Offsets, text) => self.offsets = text,
@@ -102,13 +102,13 @@ impl Form {
     }
 
     /// Returns whether the legs match a fit, regardless of the other settings.
-    pub fn is_fit(&self, fit: usize) -> bool {
+    pub(crate) fn is_fit(&self, fit: usize) -> bool {
         let legs = self.legs().ok();
         FITS.get(fit).is_some_and(|fit| legs == Some((fit.legs)()))
     }
 
     /// Parses the form, or returns every invalid field.
-    pub fn asked(&self) -> Result<ParsedForm, Vec<Wrong>> {
+    pub(super) fn asked(&self) -> Result<ParsedForm, Vec<Wrong>> {
         match (self.legs(), self.offsets(), self.until()) {
             (Ok(legs), Ok(offsets), Ok(until)) => {
                 let Self { replicas, read, write, .. } = *self;

@@ -19,10 +19,10 @@ const PIECE: u32 = 512;
 const SEED: u64 = 1;
 
 /// The total number of trials.
-pub const TRIALS: u64 = POINTS * EACH;
+pub(super) const TRIALS: u64 = POINTS * EACH;
 
 /// The trials in progress, and the results of the finished points.
-pub struct Points {
+pub(super) struct Points {
     setting: Setting,
     until: SimDuration,
     underway: Option<Trials>,
@@ -33,39 +33,39 @@ pub struct Points {
 
 impl Points {
     /// Points up to this t, the first at zero.
-    pub fn new(setting: Setting, until: SimDuration) -> Self {
+    pub(super) fn new(setting: Setting, until: SimDuration) -> Self {
         Self { setting, until, underway: None, measured: Vec::new(), wrong: None, stopped: false }
     }
 
     /// The results of the finished points.
-    pub fn measured(&self) -> &[(SimDuration, f64)] {
+    pub(super) fn measured(&self) -> &[(SimDuration, f64)] {
         &self.measured
     }
 
     /// The error that stopped the trials, if any.
-    pub fn wrong(&self) -> Option<&str> {
+    pub(super) fn wrong(&self) -> Option<&str> {
         self.wrong.as_deref()
     }
 
     /// How many trials are done.
-    pub fn progress(&self) -> Progress {
+    pub(super) fn progress(&self) -> Progress {
         let here = self.underway.as_ref().map_or(0, |trials| trials.witnessed().trials);
         Progress { done: self.measured.len() as u64 * EACH + here, of: TRIALS }
     }
 
     /// Returns whether the trials are still running.
-    pub fn goes_on(&self) -> bool {
+    pub(super) fn goes_on(&self) -> bool {
         !self.stopped && self.wrong.is_none() && self.measured.len() < POINTS as usize
     }
 
     /// Stops the trials.
-    pub fn stop(&mut self) {
+    pub(super) fn stop(&mut self) {
         self.stopped = true;
         self.underway = None;
     }
 
     /// Performs one unit of work.
-    pub fn piece(&mut self) -> Again {
+    pub(super) fn piece(&mut self) -> Again {
         if !self.goes_on() {
             return Again::No;
         }

@@ -21,7 +21,7 @@ const SEED: u64 = 1;
 const NEARLY_ALL: u32 = 999_000;
 
 /// The ongoing analysis of one setting.
-pub struct Study {
+pub(super) struct Study {
     asked: ParsedForm,
     sampler: Sampler,
     points: Option<Points>,
@@ -29,40 +29,40 @@ pub struct Study {
 
 impl Study {
     /// Starts sampling.
-    pub fn new(asked: ParsedForm) -> Result<Self, BadSetting> {
+    pub(super) fn new(asked: ParsedForm) -> Result<Self, BadSetting> {
         let sampler = Sampler::new(&asked.setting, SEED)?;
         Ok(Self { asked, sampler, points: None })
     }
 
     /// The parameters of the study.
-    pub fn asked(&self) -> &ParsedForm {
+    pub(super) fn asked(&self) -> &ParsedForm {
         &self.asked
     }
 
     /// The sampling results so far.
-    pub fn sampled(&self) -> &TrialResults {
+    pub(super) fn sampled(&self) -> &TrialResults {
         self.sampler.seen()
     }
 
     /// The points measured with the protocol itself, if requested.
-    pub fn points(&self) -> Option<&Points> {
+    pub(super) fn points(&self) -> Option<&Points> {
         self.points.as_ref()
     }
 
     /// Starts trials of the protocol itself at some points of the curve.
-    pub fn try_protocol(&mut self) {
+    pub(crate) fn try_protocol(&mut self) {
         self.points = Some(Points::new(self.asked.setting.clone(), self.until()));
     }
 
     /// Stops the trials and keeps the points measured so far.
-    pub fn stop(&mut self) {
+    pub(super) fn stop(&mut self) {
         if let Some(points) = &mut self.points {
             points.stop();
         }
     }
 
     /// Does one increment of work, starting with the curve.
-    pub fn piece(&mut self) -> Again {
+    pub(super) fn piece(&mut self) -> Again {
         if self.sampler.seen().trials() < SAMPLES {
             self.sampler.run(PIECE);
             return Again::Yes;
@@ -76,7 +76,7 @@ impl Study {
     }
 
     /// The curve so far, and the points on it.
-    pub fn picture(&self) -> CurvePicture {
+    pub(super) fn picture(&self) -> CurvePicture {
         let seen = self.sampled();
         let sampled = |t: SimDuration| seen.consistent(t);
         let measured = self.points.as_ref().map_or(&[][..], Points::measured);

@@ -65,7 +65,7 @@ impl Varied {
 
 /// A change to the form. Variables are numbered 0 and 1, and so are the ends of a range.
 #[derive(Clone, Debug)]
-pub enum Edit {
+pub(crate) enum Edit {
     /// Chooses the measure with this name.
     Measure(String),
     /// Chooses the part that is measured; empty for the whole system.

@@ -28,7 +28,7 @@ use state::{State, Swept};
 
 /// The properties of the parameter sweep.
 #[derive(Clone, PartialEq, Properties)]
-pub struct SweepProps {
+pub(super) struct SweepProps {
     /// The model and its messages.
     pub app: AppHandle,
     /// The run that is shown, without its seed.
@@ -36,12 +36,12 @@ pub struct SweepProps {
 }
 
 /// The component that sweeps a scenario over one or two variables.
-pub struct ParameterSweep {
+pub(super) struct ParameterSweep {
     state: Rc<RefCell<State>>,
 }
 
 /// A message to the component.
-pub enum SweepMsg {
+pub(super) enum SweepMsg {
     /// Changes the form.
     Edit(Edit),
     /// Starts the sweep.

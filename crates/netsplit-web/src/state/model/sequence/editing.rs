@@ -70,7 +70,7 @@ impl OpenSequence {
     }
 
     /// Whether the current answer has lines that could be written out. A lesson's own logs must stay.
-    pub fn can_unfold(&self) -> bool {
+    pub(crate) fn can_unfold(&self) -> bool {
         let is_given = self.lesson_run.is_some() && self.step() == self.draft.first_step();
         self.takes_lines()
             && !is_given
@@ -97,7 +97,7 @@ impl OpenSequence {
     }
 
     /// The picture that the switch leads to.
-    pub fn other_picture(&self) -> Picture {
+    pub(crate) fn other_picture(&self) -> Picture {
         if self.picture == Picture::Cluster { Picture::Diagram } else { Picture::Cluster }
     }
 

@@ -140,7 +140,7 @@ impl OpenSequence {
     }
 
     /// The line whose servers are being chosen.
-    pub fn choosing(&self) -> Option<&Choosing> {
+    pub(crate) fn choosing(&self) -> Option<&Choosing> {
         self.choosing.as_ref()
     }
 
@@ -155,7 +155,7 @@ impl OpenSequence {
     }
 
     /// Whether the list of the system's lines is open below the text.
-    pub fn lists_lines(&self) -> bool {
+    pub(crate) fn lists_lines(&self) -> bool {
         self.lists_lines
     }
 
@@ -281,12 +281,12 @@ impl Model {
     }
 
     /// Whether plain messages or a typed history are shown, whose run only stands in.
-    pub fn shows_transcript(&self) -> bool {
+    pub(crate) fn shows_transcript(&self) -> bool {
         self.sequence().is_some_and(|it| it.draft.transcript().is_some())
     }
 
     /// Whether a question is shown without its answers.
-    pub fn shows_question(&self) -> bool {
+    pub(crate) fn shows_question(&self) -> bool {
         self.sequence().is_some_and(|it| it.draft.is_question())
     }
 

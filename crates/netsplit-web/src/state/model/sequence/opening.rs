@@ -143,7 +143,7 @@ impl OpenSequence {
     }
 
     /// Whether its text has answers that a reader may ask for. That of the students' copy has none.
-    pub fn offers_answers(&self) -> bool {
+    pub(crate) fn offers_answers(&self) -> bool {
         self.offers_answers
     }
 

@@ -25,7 +25,7 @@ impl Sides {
     }
 
     /// The side of the active run, which the panels show.
-    pub fn in_hand(&self) -> Side {
+    pub(crate) fn in_hand(&self) -> Side {
         self.versus.as_ref().map_or(Side::First, |versus| versus.side.other())
     }
 

@@ -63,7 +63,7 @@ impl Goals {
     }
 
     /// Called when another run is shown.
-    pub fn forget_run(&mut self) {
+    pub(crate) fn forget_run(&mut self) {
         self.walk = None;
     }
 

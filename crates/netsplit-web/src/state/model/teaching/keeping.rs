@@ -24,7 +24,7 @@ const ITEM: &str = "netsplit-work ";
 
 /// What is known about the place that keeps the work.
 #[derive(Default)]
-pub struct Keeping {
+pub(crate) struct Keeping {
     /// What the host of an embedded page has said last about keeping the work.
     outcome: Option<Result<(), NotKept>>,
     /// Whether the host has ever kept the work. The work then stays out of the browser, which others may use too.

@@ -173,7 +173,7 @@ impl Learning {
     }
 
     /// The prediction that is being revealed.
-    pub fn reveals(&self) -> Option<Spot> {
+    pub(crate) fn reveals(&self) -> Option<Spot> {
         self.reveals
     }
 

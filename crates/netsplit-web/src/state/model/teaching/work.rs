@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 /// today's lesson has no question for are kept, since its edit may be undone.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub struct Work {
+pub(crate) struct Work {
     /// The name or id for the answer sheet.
     pub(crate) signature: String,
     /// The step and the beat that were shown last.

@@ -111,7 +111,7 @@ impl CausalFilter {
     }
 
     /// The participant whose knowledge is shown.
-    pub fn knower(&self) -> Option<NodeId> {
+    pub(crate) fn knower(&self) -> Option<NodeId> {
         match self {
             Self::Cone(_) | Self::Served(_) => None,
             Self::Knowledge(knowledge) => Some(knowledge.of),

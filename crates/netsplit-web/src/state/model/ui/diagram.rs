@@ -137,7 +137,7 @@ impl Diagram {
     }
 
     /// Discards the state that belongs to the previous run.
-    pub fn forget_run(&mut self) {
+    pub(crate) fn forget_run(&mut self) {
         *self = Self { even: self.even, causal: self.causal, plain: self.plain, ..Self::default() };
     }
 
