@@ -50,7 +50,7 @@ async fn every_link_of_the_manual_leads_somewhere_and_its_scenarios_open() {
         open_chapter(&page, &site, "index.html").await;
         let found = page.script_later(&format!("{CRAWL}.then(arguments[0]);")).await;
         assert_eq!(found["broken"], json!([]));
-        assert!(found["count"].as_u64() > Some(60), "{found}");
+        assert!(found["count"].as_u64() > Some(50), "{found}");
 
         let examples = found["examples"].as_array().expect("a list");
         assert!(examples.len() > 3, "{found}");

@@ -41,6 +41,9 @@ const SHORTENED: [(&str, &str); 7] = [
 /// `cargo xtask test` runs the commands of these programs.
 const BUILD_TOOLS: [&str; 3] = ["cargo ", "trunk ", "wasm-pack "];
 
+/// The documents for contributors, which are not in the book. Their examples must work too.
+const FOR_CONTRIBUTORS: [&str; 4] = ["../CONTRIBUTING.md", "../ARCHITECTURE.md", "design.md", "adding.md"];
+
 /// The code blocks of a page that are in one of these languages.
 fn blocks(page: &str, languages: &[&str]) -> Vec<String> {
     let text = fs::read_to_string(Path::new(ROOT).join("docs").join(page)).expect(page);
@@ -48,10 +51,11 @@ fn blocks(page: &str, languages: &[&str]) -> Vec<String> {
     blocks.filter(|(language, _)| languages.contains(language)).map(|(_, code)| code.to_owned()).collect()
 }
 
-/// The paths of the book's chapters, relative to `docs/`.
+/// The paths of the book's chapters and of the documents for contributors, relative to `docs/`.
 fn pages() -> Vec<String> {
     let summary = include_str!("../../../../docs/SUMMARY.md");
-    summary.lines().filter_map(|line| Some(line.split_once("](")?.1.strip_suffix(')')?.to_owned())).collect()
+    let chapters = summary.lines().filter_map(|line| line.split_once("](")?.1.strip_suffix(')'));
+    chapters.chain(FOR_CONTRIBUTORS).map(str::to_owned).collect()
 }
 
 /// A new folder with the reader's files.

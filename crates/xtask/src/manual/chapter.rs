@@ -38,9 +38,10 @@ pub(super) fn convert(contents: &Contents, source: &str, text: &str) -> Result<C
                     .with_context(|| format!("write the link to {link} as [words]({link})"))?;
                 let middle = range.start + offset;
                 let address = link_in_book(contents, source, &link, &mut attachments)?;
-                if link.ends_with(".md") && !address.ends_with(".md") {
+                let file = link.split('#').next().unwrap_or_default();
+                if file.ends_with(".md") && address.ends_with(".txt") {
                     // The browser saves the file under its real name.
-                    let name = link.rsplit('/').next().unwrap_or_default();
+                    let name = file.rsplit('/').next().unwrap_or_default();
                     edits.push((
                         range.start..range.start + 1,
                         format!("<a href=\"{address}\" download=\"{name}\">"),
@@ -78,12 +79,13 @@ fn link_in_book(
 ) -> Result<String> {
     let (file, anchor) = link.split_at(link.find('#').unwrap_or(link.len()));
     let path = contents::resolve(source, file)?;
-    let place = match contents.find(&path) {
-        Some(chapter) => contents::place(chapter),
+    let (place, anchor) = match contents.find(&path) {
+        Some(chapter) => (contents::place(chapter), anchor),
         None => {
             let place = contents::attachment(&path);
             attachments.push(path);
-            place
+            // A download has no headings to go to.
+            (place, "")
         }
     };
     Ok([&contents::way_up(source), &place, anchor].concat())
@@ -135,6 +137,12 @@ mod tests {
             r#"<a href="../files/docs/examples/lesson.txt" download="lesson.md">![a](../files/www/a.svg)</a>"#
         );
         assert_eq!(chapter.attachments, ["docs/examples/lesson.md", "www/a.svg"]);
+    }
+
+    #[test]
+    fn a_section_of_a_document_outside_the_book_downloads_the_document() {
+        let chapter = converted("docs/README.md", "[a](../ARCHITECTURE.md#crates)");
+        assert_eq!(chapter.markdown, r#"<a href="files/ARCHITECTURE.txt" download="ARCHITECTURE.md">a</a>"#);
     }
 
     #[test]
