@@ -62,38 +62,27 @@ fn index() -> String {
         let link = format!("[{}]({})", escape(about.title), file_name(about));
         [link, code(about.name), escape(about.summary)]
     };
-    let classic = |name: &str| {
-        let source = classics::text(name).expect("a listed classic has source code");
-        [
-            format!("[{name}](../../crates/netsplit-script/classics/{name}.rhai)"),
-            escape(&first_sentence(&source)),
-        ]
-    };
+    let classic = |name: &str| format!("[{name}](../../crates/netsplit-script/classics/{name}.rhai)");
+    let classics = Vec::from_iter(classics::latest().map(classic));
     [
         NOTICE,
         "# Protocols and their parameters\n\nThese chapters list the rules, parameters and deliberate flaws of each \
          built-in protocol. A [scenario file](../scenario-format.md) selects a protocol by its name, as in \
-         `\"protocol\": \"raft\"`.\n\n",
+         `\"protocol\": \"raft\"`. The page's gallery describes the scenarios of each protocol, and \
+         `netsplit gallery` lists them.\n\n",
         table(["protocol", "name", "summary"], protocols().map(protocol)).as_str(),
-        "\n## Classics\n\nThe classics are [scripts](script.md) that you can read and change on the page. A scenario \
-         selects one by\nits name, in the parameter `code`. The number after `@` is its revision.\n\n",
-        table(["name", "summary"], classics::latest().map(classic)).as_str(),
+        "\n## Classics\n\nThe *classics* are [built-in scripts](../writing-a-protocol.md#the-classics). The comment \
+         at the top of each names its paper. The number after `@` is its latest revision.\n\n",
+        classics.join(", ").as_str(),
+        "\n",
     ]
     .concat()
-}
-
-/// The first sentence of a script's leading comment.
-fn first_sentence(source: &str) -> String {
-    let lines: Vec<&str> = source.lines().map_while(|line| line.strip_prefix("//")).map(str::trim).collect();
-    let comment = lines.join(" ");
-    comment.split_inclusive(". ").next().expect("a classic starts with a comment").trim().to_owned()
 }
 
 fn page(about: &'static About) -> String {
     let (items, runs) = scenarios(about);
     let example = items.first().expect("every protocol has a scenario in the gallery").path;
     let flaws = about.flaws.iter().map(|flaw| [code(flaw.name), escape(flaw.meaning)]);
-    let items = items.iter().map(|item| [code(item.path), escape(item.title), escape(item.summary())]);
     let faults = about.intolerable.iter().map(|(_, reason)| format!("{}.", escape(&capital(reason))));
     let sections = [
         ("Papers", papers(&runs)),
@@ -104,13 +93,10 @@ fn page(about: &'static About) -> String {
         ("Parameters", parameters(about)),
         ("Flaws that can be switched on", table(["name", "what it breaks"], flaws)),
         ("Where it departs from the paper", card(["departure", "explanation"], (about.departures)())),
-        ("Scenarios in the gallery", table(["name", "title", "summary"], items)),
     ];
     let mut page = format!("{NOTICE}# {}\n\n{}\n\n", escape(about.title), escape(about.summary));
     page += &format!(
-        "In this chapter, you can look up the rules of this protocol and the settings that you can change. A \
-         [scenario file](../scenario-format.md) selects it with the name {}. To see an example, open the scenario {} \
-         on the page. There are also [other protocols]({INDEX}).\n",
+        "A [scenario file](../scenario-format.md) selects this protocol with the name {}. For an example, open {}.\n",
         code(about.name),
         code(example),
     );
@@ -169,10 +155,16 @@ fn parameters(about: &About) -> String {
         let names: Vec<String> = about.rollouts.iter().copied().map(code).collect();
         text += &format!("\nThese may differ between servers: {}.\n", names.join(", "));
     }
+    let mut listed: Vec<(&str, &[(&str, &str)])> = Vec::new();
     for param in about.params {
         if let ParamKind::Choice { options } = param.kind
             && !options.is_empty()
         {
+            if let Some((name, _)) = listed.iter().find(|(_, known)| *known == options) {
+                text += &format!("\n`{}` has the same values as `{name}`.\n", param.name);
+                continue;
+            }
+            listed.push((param.name, options));
             let rows = options.iter().map(|(name, meaning)| [code(name), escape(meaning)]);
             text += &format!("\n{}", table([code(param.name).as_str(), "meaning"], rows));
         }
