@@ -5,7 +5,7 @@ from pygments.lexers.special import TextLexer
 project = "Distributed systems"
 copyright = "of this sample: MIT or Apache 2.0, at your option"
 extensions = ["myst_parser"]
-exclude_patterns = ["README.md", "_static"]
+exclude_patterns = ["_static"]
 html_theme = "furo"
 html_title = project
 html_static_path = ["_static"]

@@ -36,8 +36,6 @@ fn docusaurus(workspace: &Workspace, sample: &Sample) -> Result<()> {
 }
 
 fn vitepress(workspace: &Workspace, sample: &Sample) -> Result<()> {
-    // VitePress makes a page of every Markdown file, and refuses the recipe's links into this repository.
-    fs::remove_file(sample.source.join("README.md")).context("could not remove the recipe")?;
     // Vite takes a relative URL of an image for the name of a package.
     let notes = read_notes(workspace)?.replace("<img src=\"netsplit/", "<img src=\"/netsplit/");
     fs::write(sample.source.join("index.md"), notes).context("could not write index.md")?;
