@@ -19,11 +19,11 @@ use comparison::table::Table;
 use comparison::{Recording, Situation};
 
 #[test]
-fn the_model_has_the_recorded_outcomes_and_the_manual_their_table() {
+fn the_model_has_the_recorded_outcomes_and_the_readme_their_table() {
     let updates = env::var_os("UPDATE_EXPECT").is_some();
     let situations = if updates { Situation::all() } else { one_in(4, Situation::all()).collect() };
     let table = Table::new(&situations, &Recording::stored().unwrap(), &[]).unwrap();
-    let page = comparison::file("../../docs/operating-raft.md");
+    let page = comparison::file("README.md");
     let text = fs::read_to_string(&page).unwrap();
     if updates || is_full() {
         let (before, rest) = text.split_once("| situation |").unwrap();
