@@ -1,4 +1,4 @@
-//! The one definition of availability, from what clients saw. `docs/availability.md` gives users the idea.
+//! The one definition of availability, from what clients saw. `docs/outcomes.md` gives users the idea.
 //! The exact rules are below, and `tests/runs/availability/oracle.rs` implements them independently.
 //!
 //! The kernel tells a [`Tracker`] when each request arrives and ends; [`Tracker::of_requests`] does the same for a
