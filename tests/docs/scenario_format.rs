@@ -87,7 +87,8 @@ fn known_names(document: &str) -> BTreeSet<String> {
 
 #[test]
 fn the_schema_and_the_page_have_every_name_that_the_reader_knows() {
-    let (schema, page) = (parse(&read(&path(SCHEMA))), read(&path("docs/scenario-format.md")));
+    let schema = parse(&read(&path(SCHEMA)));
+    let page = ["docs/scenario-format.md", "docs/regions-and-load.md"].map(|name| read(&path(name))).concat();
     for (place, document) in [
         ("", r#"{"x": 1}"#),
         ("/properties/network", r#"{"network": {"x": 1}}"#),

@@ -423,7 +423,8 @@ fn a_condition_that_cannot_be_is_refused_with_its_reason() {
 #[test]
 fn the_conditions_in_the_manual_are_read_written_and_take_effect() {
     let manual = include_str!("../../../docs/regions-and-load.md");
-    let example = manual.split("```").find_map(|block| block.strip_prefix("json")).expect("an example");
+    let (_, section) = manual.split_once("## In a document").expect("the section");
+    let example = section.split("```").find_map(|block| block.strip_prefix("json")).expect("an example");
     let record = RunRecord::from_json(example).expect("it is a document");
     assert_eq!(RunRecord::from_json(&record.to_json()).as_ref(), Ok(&record));
     let mut run = netsplit_scenarios::open::open(&record).expect("it opens");
