@@ -1,4 +1,4 @@
-//! Reads the weeks of `courses/plan.md` into a table. `courses/README.md` describes the format.
+//! Reads the weeks of `courses/plan.md` into a table. `courses/notes/README.md` describes the format.
 
 use std::fs;
 
