@@ -60,7 +60,7 @@ fn file_name(about: &About) -> String {
 fn index() -> String {
     let protocol = |about: &About| {
         let link = format!("[{}]({})", escape(about.title), file_name(about));
-        [link, code(about.name), escape(about.summary)]
+        [link, code(about.name)]
     };
     let classic = |name: &str| format!("[{name}](../../crates/netsplit-script/classics/{name}.rhai)");
     let classics = Vec::from_iter(classics::latest().map(classic));
@@ -70,7 +70,7 @@ fn index() -> String {
          built-in protocol. A [scenario file](../scenario-format.md) selects a protocol by its name, as in \
          `\"protocol\": \"raft\"`. The page's gallery describes the scenarios of each protocol, and \
          `netsplit gallery` lists them.\n\n",
-        table(["protocol", "name", "summary"], protocols().map(protocol)).as_str(),
+        table(["protocol", "name"], protocols().map(protocol)).as_str(),
         "\n## Classics\n\nThe *classics* are [built-in scripts](../writing-a-protocol.md#the-classics). The comment \
          at the top of each names its paper. The number after `@` is its latest revision.\n\n",
         classics.join(", ").as_str(),

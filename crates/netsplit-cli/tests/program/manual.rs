@@ -28,11 +28,10 @@ const FILES: [(&str, &str); 11] = [
 ];
 
 /// Examples that would run for minutes, or for ever, get less work.
-const SHORTENED: [(&str, &str); 7] = [
+const SHORTENED: [(&str, &str); 6] = [
     ("netsplit review", "netsplit review --seeds 1..3"),
     ("--seeds 0..100", "--seeds 0..2"),
     ("--runs 1000000", "--runs 16"),
-    ("--time 30s", "--runs 10"),
     ("# searches for faults", "--runs 10 #"),
     ("netsplit queues", "netsplit queues --requests 100"),
     (" --watch", ""),
