@@ -120,7 +120,7 @@ fn released_links_use_every_field_of_the_schema() {
     let mut used = BTreeSet::from(["$schema".to_owned()]);
     for kept in kept() {
         let document = serde_json::from_str(&loaded(&kept).record.to_json()).unwrap();
-        visit_fields(&document, &mut |name, _| drop(used.insert(name.to_owned())));
+        visit_fields(&document, &mut |name, _| used.extend([name.to_owned()]));
     }
     let schema = serde_json::from_str(include_str!("../docs/scenario.schema.json")).unwrap();
     let mut unused = BTreeSet::new();

@@ -76,7 +76,7 @@ fn a_picture_stays_in_its_container_and_apart_from_its_neighbours() {
         (":::{code-block} netsplit\n:linenos:\ncp 2\n:::\n", "@\n"),
         (
             "\u{feff}```netsplit\r\ncp 2\r\n```\r\nA\u{a0}B\u{200b}  \rC",
-            "\u{feff}@\r\n\r\nA\u{a0}B\u{200b}  \rC",
+            "@\r\n\r\nA\u{a0}B\u{200b}  \rC",
         ),
         ("```netsplit\ncp 2\n```", "@"),
         ("```netsplit\ncp 2\n", "@\n"),

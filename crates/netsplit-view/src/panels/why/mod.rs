@@ -178,5 +178,3 @@ fn shortened(mut chain: Vec<Cause>) -> Vec<Cause> {
     chain
 }
 
-/// The old name of [`WhySubject`]. A re-export, because a type alias cannot be used to import variants.
-pub use WhySubject as Asked;
