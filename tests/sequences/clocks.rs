@@ -1,8 +1,8 @@
 //! Lines that set a clock.
 
 use netsplit_scenarios::sequence::{Draft, code};
-use netsplit_view::sequence::diagram::Story;
-use netsplit_view::sequence::diagram::story::Change;
+use netsplit_view::diagram::Story;
+use netsplit_view::diagram::story::Change;
 
 use super::{holds, play};
 

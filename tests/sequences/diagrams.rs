@@ -10,12 +10,12 @@ use netsplit_sim::event::{Arrival, EventKind, Sent};
 use netsplit_sim::history::Value;
 use netsplit_sim::id::{MessageId, NodeId, Step};
 use netsplit_sim::run::{Run, Status};
+use netsplit_view::diagram::area::Area;
+use netsplit_view::diagram::layout::{PlacedBox, Span, SpanKind};
+use netsplit_view::diagram::story::Aspect;
+use netsplit_view::diagram::{Diagram, Story};
 use netsplit_view::geometry::{Point, inside, intersection};
 use netsplit_view::sequence::anomalies;
-use netsplit_view::sequence::diagram::area::Area;
-use netsplit_view::sequence::diagram::layout::{PlacedBox, Span, SpanKind};
-use netsplit_view::sequence::diagram::story::Aspect;
-use netsplit_view::sequence::diagram::{Diagram, Story};
 use rayon::prelude::{IntoParallelIterator, ParallelIterator};
 
 use super::random::{SYSTEMS, grown};

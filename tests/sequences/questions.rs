@@ -3,11 +3,11 @@
 use netsplit_scenarios::sequence::examples::EXAMPLES;
 use netsplit_scenarios::sequence::{Draft, Verdict};
 use netsplit_seeds::few;
+use netsplit_view::diagram::Story;
+use netsplit_view::diagram::story::{Aspect, Change};
 use netsplit_view::picture::Theme;
 use netsplit_view::picture::sequence::Sheet;
 use netsplit_view::picture::strip::{self, StripOptions};
-use netsplit_view::sequence::diagram::Story;
-use netsplit_view::sequence::diagram::story::{Aspect, Change};
 use rayon::prelude::{IntoParallelIterator, ParallelIterator};
 
 use super::{random, systems};

@@ -20,7 +20,8 @@
 //! | [`metrics`] | charts, distributions, sweeps and answers |
 //! | [`drawing`] | the shapes that the page and exported images share |
 //! | [`spacetime`] | the space-time diagram |
-//! | `sequence` | the diagram of a sequence, and what goes wrong in its run |
+//! | [`diagram`] | the diagram of textbooks, with an arrow for each message |
+//! | [`sequence`] | the diagram of a sequence, and what goes wrong in its run |
 //! | [`panels`] | the inspector, menus, logs, stores, traces, "Why?" and the text alternative |
 //! | [`picture`] | standalone SVG export |
 //!
@@ -30,6 +31,7 @@
 #![warn(missing_docs)]
 
 pub mod causality;
+pub mod diagram;
 pub mod drawing;
 pub mod explanation;
 mod finding;

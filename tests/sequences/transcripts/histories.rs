@@ -3,7 +3,7 @@
 use netsplit_scenarios::sequence::Verdict;
 use netsplit_scenarios::sequence::transcript::history::Operation;
 use netsplit_seeds::few;
-use netsplit_view::sequence::diagram::Figure;
+use netsplit_view::sequence::Figure;
 
 use super::history_model::Model;
 use super::{check_mistake, draft, history, holding};

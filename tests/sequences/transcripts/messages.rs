@@ -3,7 +3,7 @@
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::sequence::{self, help};
 use netsplit_seeds::few;
-use netsplit_view::sequence::diagram::Figure;
+use netsplit_view::sequence::Figure;
 
 use super::messages_model::Model;
 use super::{check_mistake, draft, execution, holding};

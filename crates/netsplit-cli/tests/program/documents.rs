@@ -74,10 +74,7 @@ fn a_picture_stays_in_its_container_and_apart_from_its_neighbours() {
         ("> Quote\n> ~~~netsplit\n> cp 2\n> ~~~\n> More", "> Quote\n>\n> @\n>\n> More"),
         ("!!! note\n\n    ```netsplit\n    cp 2\n\n    ```\n", "!!! note\n\n    @\n"),
         (":::{code-block} netsplit\n:linenos:\ncp 2\n:::\n", "@\n"),
-        (
-            "\u{feff}```netsplit\r\ncp 2\r\n```\r\nA\u{a0}B\u{200b}  \rC",
-            "@\r\n\r\nA\u{a0}B\u{200b}  \rC",
-        ),
+        ("\u{feff}```netsplit\r\ncp 2\r\n```\r\nA\u{a0}B\u{200b}  \rC", "@\r\n\r\nA\u{a0}B\u{200b}  \rC"),
         ("```netsplit\ncp 2\n```", "@"),
         ("```netsplit\ncp 2\n", "@\n"),
         ("No\u{a0}fence\r\n", "No\u{a0}fence\r\n"),

@@ -1,11 +1,26 @@
-//! What the pictures of a sequence show: its diagram, and what that shares with the strip.
+//! What the pictures of a sequence show.
+//!
+//! | step | module |
+//! |---|---|
+//! | from its run to the story of a [diagram](crate::diagram) | `recording`, with `remarks` for the words beside the lines |
+//! | which messages are left out | `selection` |
+//! | what a question may show of it | `question` |
+//! | the picture of a transcript, which has no run | `figure`, with `events` for plain messages and `bars` for a history |
+//! | what goes wrong in its run | [`anomalies`] |
 
 pub mod anomalies;
-pub(crate) mod answers;
-pub mod diagram;
+mod bars;
+mod events;
+mod figure;
+mod question;
+mod recording;
+mod remarks;
+mod selection;
 
 use netsplit_scenarios::sequence::{Draft, link};
 use netsplit_words::say;
+
+pub use figure::Figure;
 
 /// Why the simulator could not replay a sequence.
 pub type ReplayError = Box<dyn std::error::Error + Send + Sync>;

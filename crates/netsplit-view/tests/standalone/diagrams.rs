@@ -4,10 +4,10 @@ use expect_test::expect_file;
 use netsplit_scenarios::sequence::examples::EXAMPLES;
 use netsplit_scenarios::sequence::{Draft, link};
 use netsplit_sim::id::NodeId;
+use netsplit_view::diagram::Story;
+use netsplit_view::diagram::story::Change;
 use netsplit_view::picture::sequence::{SLIDE, Sheet};
 use netsplit_view::picture::{Colours, Theme};
-use netsplit_view::sequence::diagram::Story;
-use netsplit_view::sequence::diagram::story::Change;
 
 use crate::any_run::svg::stands_alone;
 

@@ -1,11 +1,12 @@
 //! The marks that textbooks draw, and what could be misread in a picture.
 
 use netsplit_scenarios::sequence::Draft;
+use netsplit_view::diagram::layout::SpanKind;
+use netsplit_view::diagram::story::{Aspect, Fate};
+use netsplit_view::diagram::{Diagram, Story};
 use netsplit_view::picture::Theme;
 use netsplit_view::picture::sequence::Sheet;
-use netsplit_view::sequence::diagram::layout::SpanKind;
-use netsplit_view::sequence::diagram::story::{Aspect, Fate};
-use netsplit_view::sequence::diagram::{Diagram, Figure, Story};
+use netsplit_view::sequence::Figure;
 use netsplit_view::stage::logs::Logs;
 
 const SNAPSHOT: &str = "snapshot A B C; B pays 7 to A, reaching nobody; A starts a snapshot";

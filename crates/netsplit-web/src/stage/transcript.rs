@@ -2,8 +2,9 @@
 
 use netsplit_scenarios::sequence::transcript::Transcript;
 use netsplit_scenarios::sequence::transcript::messages::{EventId, Execution};
+use netsplit_view::diagram::draw;
 use netsplit_view::geometry::Point;
-use netsplit_view::sequence::diagram::{Figure, draw};
+use netsplit_view::sequence::Figure;
 use netsplit_view::svg::path_data::{num, path};
 use netsplit_words::say;
 use web_sys::PointerEvent;

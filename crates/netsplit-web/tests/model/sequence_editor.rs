@@ -3,8 +3,8 @@
 use netsplit_scenarios::sequence::help::{Trials, topics};
 use netsplit_scenarios::sequence::link;
 use netsplit_sim::id::{Link, NodeId};
-use netsplit_view::sequence::diagram::layout::SpanKind;
-use netsplit_view::sequence::diagram::{Diagram, Story};
+use netsplit_view::diagram::layout::SpanKind;
+use netsplit_view::diagram::{Diagram, Story};
 use netsplit_web::state::model::sequence::SequenceChange;
 use netsplit_web::state::msg::{Dialog, Msg, Origin, Selection};
 

@@ -177,4 +177,3 @@ fn shortened(mut chain: Vec<Cause>) -> Vec<Cause> {
     }
     chain
 }
-

@@ -1,9 +1,9 @@
 //! Draws a strip's paragraphs, signs and cells. Positions are at the left edge and, for one line, at its middle.
 
 use super::table::{Cell, Sign};
+use crate::diagram::layout::{SUBSCRIPT_DROP, SUBSCRIPT_SIZE, subscript_width};
 use crate::geometry::Point;
 use crate::picture::markup::{Anchor, Markup, Tag, path, rect, text};
-use crate::sequence::diagram::layout::{SUBSCRIPT_DROP, SUBSCRIPT_SIZE, subscript_width};
 use crate::svg::ink::{Role, Theme};
 use crate::svg::measure::{self, Weight};
 

@@ -11,8 +11,9 @@ use netsplit_words::say;
 use super::canvas::{Paragraph, TextStyle};
 use super::table::Table;
 use super::{question, votes};
+use crate::diagram::answers;
+use crate::sequence::ReplayError;
 use crate::sequence::anomalies::{self, Anomaly};
-use crate::sequence::{ReplayError, answers};
 
 pub(super) struct Panel {
     pub(super) table: Table,

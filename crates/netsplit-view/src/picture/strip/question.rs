@@ -9,7 +9,8 @@ use netsplit_words::say;
 use super::canvas::{Paragraph, TextStyle};
 use super::panels::Panel;
 use super::table::{Cell, Row, Sign, Table};
-use crate::sequence::{ReplayError, answers};
+use crate::diagram::answers;
+use crate::sequence::ReplayError;
 
 /// Every line is written out, because a student has to play them.
 pub(super) fn panels(draft: &Draft, run: &mut dyn Run) -> Result<Vec<Panel>, ReplayError> {

@@ -8,7 +8,8 @@ use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::{Run, Status};
 use netsplit_words::say;
 
-use crate::sequence::{ReplayError, answers};
+use crate::diagram::answers;
+use crate::sequence::ReplayError;
 use crate::stage::held_values::{HeldValues, ValueColours};
 use crate::stage::logs::{self, Authority, Entry, Logs};
 

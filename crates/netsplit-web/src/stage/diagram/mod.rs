@@ -9,9 +9,9 @@
 mod targets;
 mod wall;
 
+use netsplit_view::diagram::layout::HEAD_HEIGHT;
+use netsplit_view::diagram::{Diagram, Story, draw};
 use netsplit_view::geometry::Point;
-use netsplit_view::sequence::diagram::layout::HEAD_HEIGHT;
-use netsplit_view::sequence::diagram::{Diagram, Story, draw};
 use netsplit_view::svg::path_data::num;
 use netsplit_words::say;
 use web_sys::Element;

@@ -1,10 +1,10 @@
 //! What can be pointed at in the diagram, and what marks the current line. All of it lies over or under the drawing.
 
 use netsplit_sim::id::NodeId;
+use netsplit_view::diagram::Diagram;
+use netsplit_view::diagram::layout::{Arrow, HEAD_HEIGHT, PlacedLane, Span, SpanKind};
+use netsplit_view::diagram::story::Fate;
 use netsplit_view::geometry::Point;
-use netsplit_view::sequence::diagram::Diagram;
-use netsplit_view::sequence::diagram::layout::{Arrow, HEAD_HEIGHT, PlacedLane, Span, SpanKind};
-use netsplit_view::sequence::diagram::story::Fate;
 use netsplit_view::svg::path_data::{num, path};
 use netsplit_words::say;
 use web_sys::{Element, KeyboardEvent, MouseEvent};

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use netsplit_sim::id::{Link, NodeId};
 use netsplit_sim::intervention::Intervention;
-use netsplit_view::sequence::diagram::Diagram;
-use netsplit_view::sequence::diagram::layout::HEAD_HEIGHT;
+use netsplit_view::diagram::Diagram;
+use netsplit_view::diagram::layout::HEAD_HEIGHT;
 use netsplit_words::say;
 use web_sys::{Element, MouseEvent, PointerEvent};
 use yew::prelude::{Callback, Html, NodeRef, TargetCast, UseStateHandle, html};

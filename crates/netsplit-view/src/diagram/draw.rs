@@ -58,16 +58,16 @@ pub fn body(diagram: &Diagram, heights: Range<f64>) -> Vec<Content> {
     all
 }
 
-pub(super) fn line(class: &'static str, data: String) -> Content {
+pub(crate) fn line(class: &'static str, data: String) -> Content {
     (!data.is_empty()).then(|| element!("path", "class" = class, "d" = data)).into()
 }
 
-pub(super) fn disc(class: &'static str, at: Point, radius: f64) -> Content {
+pub(crate) fn disc(class: &'static str, at: Point, radius: f64) -> Content {
     element!("circle", "class" = class, "cx" = at.x, "cy" = at.y, "r" = radius).into()
 }
 
 /// A disc with a number in it.
-pub(super) fn numbered(class: &'static str, at: Point, radius: f64, number: usize) -> [Content; 2] {
+pub(crate) fn numbered(class: &'static str, at: Point, radius: f64, number: usize) -> [Content; 2] {
     [disc(class, at, radius), words(&number.to_string(), TextStyle::Label, at, "middle").into()]
 }
 

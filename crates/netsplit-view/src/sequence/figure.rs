@@ -6,8 +6,9 @@ use netsplit_scenarios::sequence::transcript::messages::Execution;
 use netsplit_scenarios::sequence::{Draft, LineResult, Verdict};
 use netsplit_words::say;
 
-use super::story::{Remark, TextStyle};
-use super::{Diagram, bars, events};
+use super::{bars, events};
+use crate::diagram::Diagram;
+use crate::diagram::story::{Remark, TextStyle};
 use crate::format::capital;
 use crate::geometry::Point;
 

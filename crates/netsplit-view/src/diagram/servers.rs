@@ -9,9 +9,9 @@ use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
+use super::answers;
 use super::story::{Aspect, Cell, Change, Section};
 use super::{clocks, marks};
-use crate::sequence::answers;
 use crate::stage::held_values::ValueColours;
 use crate::stage::logs;
 
@@ -22,7 +22,7 @@ const VALUE_COLOURS: [&str; 4] = ["epoch-b", "epoch-a", "epoch-c", "epoch-d"];
 
 /// How much of a log a box shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Detail {
+pub(crate) enum Detail {
     End,
     WholeLog,
 }
@@ -38,7 +38,7 @@ struct Held {
 
 /// What the lane of one server has shown so far.
 #[derive(Default)]
-pub(super) struct Shown {
+pub(crate) struct Shown {
     role: u16,
     epoch: Option<u64>,
     entries: Vec<LogCell>,
@@ -51,7 +51,7 @@ pub(super) struct Shown {
 }
 
 impl Shown {
-    pub(super) fn at_start(run: &dyn Run, server: NodeId) -> Self {
+    pub(crate) fn at_start(run: &dyn Run, server: NodeId) -> Self {
         let view = run.node(server);
         // A script may begin with a leader, which a reader must be told.
         let role = if is_script(run) && run.facts().is_leader(view.role) { u16::MAX } else { view.role };
@@ -59,16 +59,16 @@ impl Shown {
     }
 
     /// Lets the next boxes have all details that have a value. A student needs to know how a server begins.
-    pub(super) fn forget_details(&mut self) {
+    pub(crate) fn forget_details(&mut self) {
         self.details.retain(|detail| detail.is_unset);
     }
 
-    pub(super) fn leads(&self, run: &dyn Run) -> bool {
+    pub(crate) fn leads(&self, run: &dyn Run) -> bool {
         run.facts().is_leader(self.role)
     }
 
     /// That a restart ends a role goes without saying, except in a script.
-    pub(super) fn restart(&mut self, run: &dyn Run, server: NodeId) {
+    pub(crate) fn restart(&mut self, run: &dyn Run, server: NodeId) {
         if !is_script(run) {
             self.role = run.node(server).role;
         }
@@ -76,7 +76,7 @@ impl Shown {
     }
 
     /// The boxes and the marks for what has changed at a server that is not down.
-    pub(super) fn update(
+    pub(crate) fn update(
         &mut self,
         run: &dyn Run,
         server: NodeId,
@@ -179,12 +179,12 @@ fn by_key<T>(items: &[T], key: u32, key_of: fn(&T) -> u32) -> Option<&T> {
     items.get(items.binary_search_by_key(&key, key_of).ok()?)
 }
 
-pub(super) fn is_script(run: &dyn Run) -> bool {
+pub(crate) fn is_script(run: &dyn Run) -> bool {
     run.facts().sequences().script.is_some()
 }
 
 /// The protocol's word for the period of one leader.
-pub(super) fn epoch_name(run: &dyn Run) -> Option<String> {
+pub(crate) fn epoch_name(run: &dyn Run) -> Option<String> {
     let epoch = run.facts().sequences().consensus?.epoch;
     Some(say!("{epoch, select, ballot {ballot} term {term} other {{epoch}}}", epoch))
 }
@@ -233,7 +233,7 @@ fn entry_cell(run: &dyn Run, entry: &LogCell, facts: &ServerFacts) -> Cell {
 }
 
 /// The box of a replica that takes a read. Its own value counts, although no message carries it.
-pub(super) fn own_value(run: &dyn Run, server: NodeId, key: u32, colours: &ValueColours) -> Option<Change> {
+pub(crate) fn own_value(run: &dyn Run, server: NodeId, key: u32, colours: &ValueColours) -> Option<Change> {
     let facts = run.state_facts().server(server, &run.node(server));
     let held = Held::all(run, server, &facts).into_iter().find(|held| held.key == key)?;
     Some(Change::Shows(Aspect::Values, vec![held.cell(run, colours)]))
@@ -241,7 +241,7 @@ pub(super) fn own_value(run: &dyn Run, server: NodeId, key: u32, colours: &Value
 
 /// The box of a write that a server stamps and at once discards, because it holds a later timestamp. No message may
 /// ever carry that write.
-pub(super) fn outdated_write(run: &dyn Run, server: NodeId, write: &Operation) -> Option<Change> {
+pub(crate) fn outdated_write(run: &dyn Run, server: NodeId, write: &Operation) -> Option<Change> {
     if run.facts().sequences().clocks != Clocks::OfServers || !clocks::are_set(run) {
         return None;
     }
@@ -293,7 +293,7 @@ fn keyed_cell(run: &dyn Run, key: u32, held: String) -> Cell {
 
 /// Numbers the versions of all values from one, because a sequence's clock means nothing. A single version needs no
 /// number. Returns whether there are several.
-pub(super) fn rank_versions(sections: &mut [Section]) -> bool {
+pub(crate) fn rank_versions(sections: &mut [Section]) -> bool {
     let events = sections.iter_mut().flat_map(|section| &mut section.events);
     let cells = Vec::from_iter(events.flat_map(|event| match &mut event.change {
         Change::Shows(Aspect::Values, cells) => &mut cells[..],

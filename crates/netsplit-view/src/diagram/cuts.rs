@@ -12,7 +12,7 @@ const BEFORE_WALL: f64 = 7.0;
 
 /// How a partition is drawn.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) enum Shape {
+pub(crate) enum Shape {
     /// A wall stands to the right of each of these lanes, and nothing passes it.
     Walls(Vec<usize>),
     /// No walls would tell the truth, so these lanes are fenced in. Every cut link ends at one of them.
@@ -21,7 +21,7 @@ pub(super) enum Shape {
 
 impl Shape {
     /// Its lines between two heights.
-    pub(super) fn spans(&self, diagram: &Diagram, id: WallId, [top, bottom]: [f64; 2]) -> Vec<Span> {
+    pub(crate) fn spans(&self, diagram: &Diagram, id: WallId, [top, bottom]: [f64; 2]) -> Vec<Span> {
         let (kind, lanes, offsets) = match self {
             Self::Walls(lanes) => (SpanKind::Wall(id), lanes, vec![diagram.pitch / 2.0]),
             Self::Fences(lanes) => (SpanKind::Fence(id), lanes, vec![-FENCE, FENCE]),
@@ -34,7 +34,7 @@ impl Shape {
 
 /// A message between two lanes that is lost ends at the first wall of the cut that stops it, or else just before its
 /// receiver.
-pub(super) fn place_of_loss(diagram: &Diagram, cut: Option<&Shape>, [from, to]: [usize; 2]) -> f64 {
+pub(crate) fn place_of_loss(diagram: &Diagram, cut: Option<&Shape>, [from, to]: [usize; 2]) -> f64 {
     let wall = match cut {
         Some(Shape::Walls(walls)) if to > from => walls.iter().find(|wall| **wall >= from),
         Some(Shape::Walls(walls)) => walls.iter().rfind(|wall| **wall < from),
@@ -46,7 +46,7 @@ pub(super) fn place_of_loss(diagram: &Diagram, cut: Option<&Shape>, [from, to]: 
     wall.map_or(before_receiver, |wall| diagram.lanes[*wall].x + diagram.pitch / 2.0 + back * BEFORE_WALL)
 }
 
-pub(super) fn shape(lanes: &[Lane], cut: &Cut) -> Shape {
+pub(crate) fn shape(lanes: &[Lane], cut: &Cut) -> Shape {
     let is_cut = |from: usize, to: usize| cut.links.contains(&Link::new(lanes[from].node, lanes[to].node));
     let is_client = |lane: usize| lanes[lane].node.is_client();
     let all_pairs = (0..lanes.len()).flat_map(|right| (0..right).map(move |left| [left, right]));
@@ -87,7 +87,7 @@ mod tests {
     use netsplit_scenarios::sequence::Draft;
 
     use super::{Shape, shape};
-    use crate::sequence::diagram::Story;
+    use crate::diagram::Story;
 
     #[test]
     fn a_wall_stands_only_where_nothing_passes() {

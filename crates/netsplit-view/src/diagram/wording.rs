@@ -1,18 +1,17 @@
-//! The words on arrows and beside lines.
+//! The words on arrows, and the legend.
 
-use netsplit_scenarios::sequence::{Draft, LineResult, Verdict};
 use netsplit_sim::describe::display::MessageLabel;
 use netsplit_sim::event::Sent;
 use netsplit_sim::history::{OpRow, Outcome};
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
-use super::story::{Aspect, Change, Fate, Message, Remark, Section, TextStyle};
+use super::answers;
+use super::story::{Aspect, Change, Fate, Message, Section};
 use super::{clocks, servers};
-use crate::sequence::answers;
 
 /// What a message in flight is and carries. It has the name that lines use for it, if it has one.
-pub(super) fn label(run: &dyn Run, sent: &Sent) -> String {
+pub(crate) fn label(run: &dyn Run, sent: &Sent) -> String {
     let facts = run.facts();
     let in_lines = facts.sequences().messages.iter().find(|(_, kind)| *kind == sent.kind);
     let name = in_lines.map_or(run.about().messages[usize::from(sent.kind)].short, |(name, _)| *name);
@@ -28,40 +27,15 @@ pub(super) fn label(run: &dyn Run, sent: &Sent) -> String {
 }
 
 /// The label of the message with which a request has ended.
-pub(super) fn answer(run: &dyn Run, row: &OpRow) -> String {
+pub(crate) fn answer(run: &dyn Run, row: &OpRow) -> String {
     match row.returned_by(run.step()) {
         Some((_, Outcome::Info)) => say!("timed out").to_owned(),
         _ => answers::answer(run, row),
     }
 }
 
-/// What is said about a line, apart from its anomalies. A caption appears only if its line holds.
-pub(super) fn remarks(draft: &Draft, step: usize, line: &LineResult) -> Vec<Remark> {
-    let reason = line.gist.as_ref().or(line.sentences.first()).map_or("", String::as_str);
-    if let Some(heading) = line.verdict.heading() {
-        return vec![TextStyle::Alarm.of(format!("{heading} {reason}"))];
-    }
-    let mut all = Vec::from_iter(line.supplied.iter().map(|it| TextStyle::Note.of(&it.sentence)));
-    if draft.is_attempt(step) {
-        let heading = Verdict::Impossible.heading().unwrap_or_default();
-        all.push(TextStyle::Alarm.of(format!("{heading} {reason}")));
-    } else if line.text.ends_with('?') {
-        all.extend(line.sentences.first().map(|answer| TextStyle::Label.of(answer)));
-    }
-    all.extend(line.caption.iter().map(|caption| TextStyle::Caption.of(caption)));
-    all
-}
-
-/// What a `wait` has folded.
-pub(super) fn folded(count: usize) -> Remark {
-    TextStyle::Aside.of(say!(
-        "{count, plural, one {# further message is} other {# further messages are}} left out.",
-        count
-    ))
-}
-
 /// What the subscripts and the marks mean, if there are any.
-pub(super) fn legend(
+pub(crate) fn legend(
     run: &dyn Run,
     sections: &[Section],
     messages: &[Message],
@@ -96,11 +70,4 @@ pub(super) fn legend(
         all.push(say!("An arrow with an open head is still in flight.").to_owned());
     }
     (!all.is_empty()).then(|| all.join(" "))
-}
-
-/// What a script has said in the step at the cursor.
-pub(super) fn sentences(run: &dyn Run) -> Vec<String> {
-    let notes =
-        run.notes(run.step()).iter().filter(|note| run.facts().sequences().noteworthy.contains(&note.rule));
-    notes.filter_map(|note| Some(run.about().sentence_with_names(note, run.names()?))).collect()
 }

@@ -13,7 +13,7 @@ const MOST_DISCARDED: usize = 5;
 const OVERHANG: f64 = 20.0;
 
 /// The changes that come before the boxes of a step, and those that come after them.
-pub(super) fn changes(before: &LaneMarks, now: &LaneMarks) -> [Vec<Change>; 2] {
+pub(crate) fn changes(before: &LaneMarks, now: &LaneMarks) -> [Vec<Change>; 2] {
     let records = (now.is_past_cut && !before.is_past_cut).then_some(Change::Records);
     let has_discarded = !now.discarded.is_empty() && now.discarded != before.discarded;
     let discards = has_discarded.then(|| Change::Shows(Aspect::Discarded, cells(&now.discarded)));
@@ -34,21 +34,21 @@ fn cells(writes: &[String]) -> Vec<Cell> {
 
 /// The heights of the marks on one lane.
 #[derive(Clone, Default)]
-pub(super) struct Marked {
+pub(crate) struct Marked {
     /// Where the cut passes it.
-    pub(super) cut: Option<f64>,
+    pub(crate) cut: Option<f64>,
     /// Where its open bar has begun.
-    pub(super) bar: Option<f64>,
+    pub(crate) bar: Option<f64>,
 }
 
 impl Marked {
-    pub(super) fn end_bar(&mut self, x: f64, bottom: f64) -> Option<Span> {
+    pub(crate) fn end_bar(&mut self, x: f64, bottom: f64) -> Option<Span> {
         self.bar.take().map(|top| Span { kind: SpanKind::Bar, x, top, bottom })
     }
 }
 
 /// The parts of the cut. It is broken at each lane that has not recorded its state.
-pub(super) fn cut(diagram: &Diagram, lanes: &[Marked]) -> Vec<[Point; 2]> {
+pub(crate) fn cut(diagram: &Diagram, lanes: &[Marked]) -> Vec<[Point; 2]> {
     let points = diagram.lanes.iter().zip(lanes).map(|(lane, marked)| Some(Point::new(lane.x, marked.cut?)));
     let overhang = Point::new(OVERHANG, 0.0);
     // It is level beside each lane, so that it passes above the boxes there.

@@ -5,12 +5,12 @@ use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
 
 /// Whether any line of the sequence sets a clock.
-pub(super) fn are_set(run: &dyn Run) -> bool {
+pub(crate) fn are_set(run: &dyn Run) -> bool {
     run.script().iter().any(|entry| matches!(entry.what, Intervention::ClockOffset(..)))
 }
 
 /// `new (t = −4.984 s)`, if the sequence sets a clock. True time begins at 0.
-pub(super) fn stamped(run: &dyn Run, label: String, timestamp: Option<LocalTime>) -> String {
+pub(crate) fn stamped(run: &dyn Run, label: String, timestamp: Option<LocalTime>) -> String {
     let Some(LocalTime(nanos)) = timestamp.filter(|_| are_set(run)) else { return label };
     let millis = nanos.saturating_add(500_000).div_euclid(1_000_000);
     let sign = if millis < 0 { "−" } else { "" };

@@ -7,9 +7,9 @@ use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::time::SimTime;
 use netsplit_words::say;
 
+use super::remarks;
 use super::selection::Recorded;
-use super::story::{Aspect, Cell, Change, Ending, Event, Fate, Section, TextStyle};
-use super::wording;
+use crate::diagram::story::{Aspect, Cell, Change, Ending, Event, Fate, Section, TextStyle};
 use crate::stage::logs;
 
 /// The sections of a question. Of the messages, only those that it allows stay drawn. `unnamed` is the first client
@@ -30,7 +30,7 @@ pub(super) fn sections(
         } else if draft.shows_outcome(step) {
             remarks.extend(line.supplied.iter().map(|it| TextStyle::Note.of(&it.sentence)));
             let folded = messages.iter().filter(|it| it.section + 1 == step && it.is_in_wait && !it.is_drawn);
-            remarks.extend(Some(folded.count()).filter(|count| *count > 0).map(wording::folded));
+            remarks.extend(Some(folded.count()).filter(|count| *count > 0).map(remarks::folded));
             section.events.iter().filter(|event| is_fact(&event.change)).cloned().collect()
         } else {
             // Otherwise a reader would take a missing arrow for a message that is never sent.

@@ -8,11 +8,11 @@ use netsplit_scenarios::sequence::transcript::history::{
 };
 use netsplit_words::say;
 
-use super::area::Area;
-use super::draw;
 use super::figure::{self, Figure};
-use super::layout::{Diagram, LINE_HEIGHT, MARGIN, Text};
-use super::story::{Remark, TextStyle};
+use crate::diagram::area::Area;
+use crate::diagram::draw;
+use crate::diagram::layout::{Diagram, LINE_HEIGHT, MARGIN, Text};
+use crate::diagram::story::{Remark, TextStyle};
 use crate::geometry::Point;
 use crate::svg::path_data::path;
 

@@ -6,7 +6,7 @@
 
 use netsplit_sim::id::Step;
 
-use super::story::{Change, Event, Fate, Message, Section};
+use crate::diagram::story::{Change, Event, Fate, Message, Section};
 
 /// A message of the run, with what decides whether it is drawn.
 pub(super) struct Recorded {

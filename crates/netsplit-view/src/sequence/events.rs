@@ -8,12 +8,12 @@ use netsplit_scenarios::sequence::transcript::messages::{
 use netsplit_sim::id::{Link, MessageId, NodeId, WallId};
 use netsplit_words::say;
 
-use super::area::{Area, Areas};
-use super::cuts::{self, Shape};
 use super::figure::Figure;
-use super::layout::{Arrow, Diagram, LINE_HEIGHT, MARGIN, PlacedLane, Span, SpanKind, Text};
-use super::story::{Cut, Fate, Lane, Remark, TextStyle};
-use super::{draw, labels};
+use crate::diagram::area::{Area, Areas};
+use crate::diagram::cuts::{self, Shape};
+use crate::diagram::layout::{Arrow, Diagram, LINE_HEIGHT, MARGIN, PlacedLane, Span, SpanKind, Text};
+use crate::diagram::story::{Cut, Fate, Lane, Remark, TextStyle};
+use crate::diagram::{draw, labels};
 use crate::geometry::Point;
 use crate::svg::path_data::path;
 

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use netsplit_scenarios::sequence::Draft;
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::{Link, MessageId, NodeId, WallId};
 use netsplit_sim::run::Status;
@@ -221,20 +220,8 @@ pub struct Cut {
 
 impl Story {
     /// The position of a node's lane. Every node that the story mentions has one.
-    pub(super) fn lane_of(&self, node: NodeId) -> usize {
+    pub(crate) fn lane_of(&self, node: NodeId) -> usize {
         self.lanes.iter().position(|lane| lane.node == node).unwrap_or_default()
-    }
-
-    /// What a file draws of the story of this draft. An expectation that is met only tests the figure.
-    pub(crate) fn for_file(&self, draft: &Draft) -> Self {
-        let mut story = self.clone();
-        for ((step, line), section) in (1..).zip(draft.steps()).zip(&mut story.sections) {
-            section.remarks.retain(|remark| remark.style != TextStyle::Aside);
-            if draft.is_expectation(step) && line.sign() == '✓' {
-                section.text.clear();
-            }
-        }
-        story
     }
 
     /// The text alternative: each line, followed by all that is drawn for it.

@@ -15,14 +15,14 @@ const MOST_TRIED: usize = 5;
 
 /// What a place costs for each thing that it touches, and for being less obvious.
 mod cost {
-    pub(super) const ARROW: f64 = 10.0;
-    pub(super) const CROSS: f64 = 2.5;
-    pub(super) const LOST: f64 = 4.0;
-    pub(super) const BELOW: f64 = 3.0;
-    pub(super) const WALL: f64 = 8.0;
-    pub(super) const LANE: f64 = 1.5;
-    pub(super) const LATER: f64 = 1.0;
-    pub(super) const FURTHER: f64 = 0.4;
+    pub(crate) const ARROW: f64 = 10.0;
+    pub(crate) const CROSS: f64 = 2.5;
+    pub(crate) const LOST: f64 = 4.0;
+    pub(crate) const BELOW: f64 = 3.0;
+    pub(crate) const WALL: f64 = 8.0;
+    pub(crate) const LANE: f64 = 1.5;
+    pub(crate) const LATER: f64 = 1.0;
+    pub(crate) const FURTHER: f64 = 0.4;
 }
 
 struct Obstacles {
@@ -37,7 +37,7 @@ struct Obstacles {
 
 /// Adds the labels, given each arrow's [group](super::story::Message::group) and words. `taken` has all boxes and other
 /// words, and `left` is where the room of the lanes begins.
-pub(super) fn place(diagram: &mut Diagram, labels: &[(usize, &str)], taken: Areas, left: f64) {
+pub(crate) fn place(diagram: &mut Diagram, labels: &[(usize, &str)], taken: Areas, left: f64) {
     let mut obstacles = Obstacles::new(diagram, taken, left);
     let mut groups = vec![Vec::new(); labels.len()];
     for ((group, _), arrow) in labels.iter().zip(&diagram.arrows).filter(|((_, label), _)| !label.is_empty())

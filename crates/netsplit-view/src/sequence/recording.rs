@@ -13,11 +13,15 @@ use netsplit_sim::run::{Run, Status};
 use netsplit_words::say;
 
 use super::selection::{self, Recorded};
-use super::servers::{self, Detail, Shown};
-use super::story::{Aspect, Change, Cut, Ending, Event, Fate, Message, Remark, Section, Story, TextStyle};
-use super::{lanes, question, wording};
+use super::{question, remarks};
+use crate::diagram::lanes;
+use crate::diagram::servers::{self, Detail, Shown};
+use crate::diagram::story::{
+    Aspect, Change, Cut, Ending, Event, Fate, Message, Remark, Section, Story, TextStyle,
+};
+use crate::diagram::{answers, wording};
+use crate::sequence::ReplayError;
 use crate::sequence::anomalies::{Anomaly, Cause};
-use crate::sequence::{ReplayError, answers};
 use crate::stage::held_values::ValueColours;
 
 /// A line has room for so many sentences of a script.
@@ -103,10 +107,10 @@ impl<'a> Recorder<'a> {
         self.drop_outdated_candidacies();
         self.select(first_message);
         self.follow_walls();
-        let mut remarks = wording::remarks(self.draft, step, line);
+        let mut remarks = remarks::of_line(self.draft, step, line);
         remarks.extend(self.unseen.drain(..).take(MOST_UNSEEN).map(|sentence| TextStyle::Label.of(sentence)));
         let folded = self.messages[first_message..].iter().filter(|it| it.is_in_wait && !it.is_drawn).count();
-        remarks.extend((folded > 0).then(|| wording::folded(folded)));
+        remarks.extend((folded > 0).then(|| remarks::folded(folded)));
         let own = self.anomalies.iter().filter(|anomaly| anomaly.step == step);
         remarks.extend(own.map(|anomaly| TextStyle::Alarm.of(&anomaly.sentence)));
         let events = std::mem::take(&mut self.events);
@@ -153,7 +157,7 @@ impl<'a> Recorder<'a> {
         let sent = self.run.sent(event.step).to_vec();
         let is_seen = self.events.len() > drawn && !matches!(event.kind, EventKind::Timer { .. });
         if servers::is_script(&*self.run) && !is_seen && !line.verdict.ends_playing() {
-            self.unseen.extend(wording::sentences(&*self.run));
+            self.unseen.extend(remarks::sentences(&*self.run));
         }
         // A relay that is passed on again has changed something, even if no box shows that.
         if let Some(relay) = handled.filter(|index| self.messages[*index].is_relay && !sent.is_empty()) {

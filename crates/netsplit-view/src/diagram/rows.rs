@@ -44,7 +44,7 @@ struct Track {
     since: Option<(f64, SpanKind)>,
 }
 
-pub(super) struct Rows<'a> {
+pub(crate) struct Rows<'a> {
     story: &'a Story,
     diagram: Diagram,
     shapes: Vec<Shape>,
@@ -63,7 +63,7 @@ pub(super) struct Rows<'a> {
 }
 
 impl<'a> Rows<'a> {
-    pub(super) fn new(story: &'a Story, mut diagram: Diagram, left: f64) -> Self {
+    pub(crate) fn new(story: &'a Story, mut diagram: Diagram, left: f64) -> Self {
         let nowhere = Point::default();
         let arrows = story.messages.iter();
         diagram.arrows = arrows
@@ -83,18 +83,18 @@ impl<'a> Rows<'a> {
         }
     }
 
-    pub(super) fn width(&self) -> f64 {
+    pub(crate) fn width(&self) -> f64 {
         self.diagram.width
     }
 
     /// Returns the height at which its text begins.
-    pub(super) fn begin_section(&mut self) -> f64 {
+    pub(crate) fn begin_section(&mut self) -> f64 {
         self.firm.clear();
         self.level(self.diagram.height);
         self.diagram.height + 2.0
     }
 
-    pub(super) fn end_section(&mut self, mut bottom: f64) {
+    pub(crate) fn end_section(&mut self, mut bottom: f64) {
         // The words of its line can hide a wall, which must be seen even if nothing happens while it stands.
         let section = self.diagram.bands.len();
         let is_idle =
@@ -108,17 +108,17 @@ impl<'a> Rows<'a> {
     }
 
     /// Ends a section that takes no room.
-    pub(super) fn skip_section(&mut self) {
+    pub(crate) fn skip_section(&mut self) {
         self.diagram.bands.push([self.diagram.height; 2]);
     }
 
-    pub(super) fn add_text(&mut self, text: Text) {
+    pub(crate) fn add_text(&mut self, text: Text) {
         self.taken.add(text.area);
         self.diagram.texts.push(text);
     }
 
     /// Returns the lower edge of what it has drawn.
-    pub(super) fn add_events(&mut self, events: &[Event]) -> f64 {
+    pub(crate) fn add_events(&mut self, events: &[Event]) -> f64 {
         let messages = &self.story.messages;
         let arrive_together = |one: &Event, next: &Event| match (&one.change, &next.change) {
             (Change::Receives(first), Change::Receives(second)) => {
@@ -172,7 +172,7 @@ impl<'a> Rows<'a> {
     }
 
     /// Adds the spans that last to the end, and returns the diagram with the room that its boxes and words take.
-    pub(super) fn finish(mut self) -> (Diagram, Areas) {
+    pub(crate) fn finish(mut self) -> (Diagram, Areas) {
         self.diagram.height = self.diagram.height.max(2.0 * LINE_HEIGHT);
         for lane in 0..self.tracks.len() {
             self.end_span(lane, self.diagram.height, None);
@@ -202,7 +202,7 @@ impl<'a> Rows<'a> {
     }
 
     /// Lets all lanes go on from one height.
-    pub(super) fn level(&mut self, y: f64) {
+    pub(crate) fn level(&mut self, y: f64) {
         for track in &mut self.tracks {
             *track = Track { y, since: track.since, ..Track::default() };
         }

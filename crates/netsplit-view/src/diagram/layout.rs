@@ -156,11 +156,11 @@ pub(crate) fn subscript_width(digits: &str) -> f64 {
 }
 
 impl Cell {
-    pub(super) fn subscript_width(&self) -> f64 {
+    pub(crate) fn subscript_width(&self) -> f64 {
         self.subscript.map_or(0.0, |epoch| subscript_width(&epoch.to_string()))
     }
 
-    pub(super) fn width(&self) -> f64 {
+    pub(crate) fn width(&self) -> f64 {
         (TextStyle::Strong.width(&self.label) + self.subscript_width() + 5.0).max(18.0)
     }
 }

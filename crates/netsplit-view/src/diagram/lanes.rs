@@ -7,7 +7,7 @@ use netsplit_words::say;
 use super::story::{Cut, Lane, Message};
 
 /// The lanes from left to right. Those that the author has ordered take each other's places.
-pub(super) fn arrange(run: &dyn Run, messages: &[Message], cuts: &[Cut], wanted: &[NodeId]) -> Vec<Lane> {
+pub(crate) fn arrange(run: &dyn Run, messages: &[Message], cuts: &[Cut], wanted: &[NodeId]) -> Vec<Lane> {
     let named = run.names().map_or(0, |names| names.clients.len());
     let is_named = |id: NodeId| !id.is_client() || usize::from(id.index()) < named;
     let takes_part = |id: &NodeId| {

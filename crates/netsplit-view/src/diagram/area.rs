@@ -16,18 +16,18 @@ pub struct Area {
 }
 
 impl Area {
-    pub(super) fn upright(centre: Point, width: f64, height: f64) -> Self {
+    pub(crate) fn upright(centre: Point, width: f64, height: f64) -> Self {
         Self { centre, width, height, direction: Point::new(1.0, 0.0) }
     }
 
-    pub(super) fn of_line(from: Point, to: Point) -> Self {
+    pub(crate) fn of_line(from: Point, to: Point) -> Self {
         let length = from.distance(to).max(f64::EPSILON);
         let direction = (to - from) * (if to.x < from.x { -1.0 } else { 1.0 } / length);
         Self { centre: from.towards(to, 0.5), width: length, height: 1.0, direction }
     }
 
     /// The unit vector that points up from it.
-    pub(super) fn normal(&self) -> Point {
+    pub(crate) fn normal(&self) -> Point {
         Point::new(self.direction.y, -self.direction.x)
     }
 
@@ -56,7 +56,7 @@ fn dot(one: Point, other: Point) -> f64 {
 
 /// Areas by height, so that a search takes as long in a long diagram as in a short one.
 #[derive(Default)]
-pub(super) struct Areas {
+pub(crate) struct Areas {
     rows: Vec<Vec<Area>>,
 }
 
@@ -71,7 +71,7 @@ impl Areas {
         area.bounds().map(|corner| (corner.y / Self::ROW) as usize)
     }
 
-    pub(super) fn add(&mut self, area: Area) {
+    pub(crate) fn add(&mut self, area: Area) {
         let [first, last] = Self::rows_of(&area);
         if self.rows.len() <= last {
             self.rows.resize_with(last + 1, Vec::new);
@@ -81,7 +81,7 @@ impl Areas {
     }
 
     /// The areas that overlap this one, each once.
-    pub(super) fn overlapping<'a>(&'a self, area: &'a Area) -> impl Iterator<Item = &'a Area> {
+    pub(crate) fn overlapping<'a>(&'a self, area: &'a Area) -> impl Iterator<Item = &'a Area> {
         let [first, last] = Self::rows_of(area);
         let rows = self.rows.iter().enumerate().take(last + 1).skip(first);
         rows.flat_map(move |(number, row)| {
