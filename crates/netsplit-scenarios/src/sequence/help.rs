@@ -88,9 +88,10 @@ pub fn topics(draft: &Draft, run: &dyn Run) -> [(&'static str, Vec<Topic>); 4] {
         Some(example) => Topic { example, help: told(form.help) },
         None => topic(form.example, form.help),
     };
-    let of_forms = |is_expectation: bool| {
+    let of_forms = |is_inquiry: bool| {
         let forms = draft.plan().forms.iter().copied().filter(has_example);
-        let wanted = forms.filter(|form| matches!(form.kind, Kind::Expectation(_)) == is_expectation);
+        let wanted =
+            forms.filter(|form| matches!(form.kind, Kind::Expectation(_) | Kind::Question) == is_inquiry);
         wanted.map(of_form).collect()
     };
     let has_requests = draft.plan().forms.iter().any(|form| form.kind == Kind::Request);
@@ -106,7 +107,7 @@ pub fn topics(draft: &Draft, run: &dyn Run) -> [(&'static str, Vec<Topic>); 4] {
             told(word!("Lost messages, attempts and remarks")),
             others.iter().map(|(example, help)| topic(example, help)).collect(),
         ),
-        (told(word!("What you expect")), of_forms(true)),
+        (told(word!("What you ask or expect")), of_forms(true)),
         (told(word!("The picture")), SHOWS.map(|(example, help)| topic(example, help)).to_vec()),
     ]
 }
