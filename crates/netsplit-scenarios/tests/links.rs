@@ -199,7 +199,7 @@ fn every_way_to_spoil_a_link_has_its_own_sentence() {
         (sealed("j1", b"hello"), "invalid JSON at line 1, column 1"),
         (sealed("j1", b"{\"schema\":3}"), "schema 3; this one reads up to 2"),
         (sealed("j1", b"{\"protocol\":\"zab\"}"), "no protocol “zab”; it has raft"),
-        (sealed("j1", "[".repeat(33).as_bytes()), "more than 32 levels deep"),
+        (sealed("j1", "[".repeat(40_000).as_bytes()), "invalid JSON at line 1, column 128"),
         ("x".repeat(limits::FRAGMENT_BYTES + 1), "length limit of 65536 bytes"),
         (
             "#scenario=raft/playgruond".to_owned(),

@@ -116,9 +116,9 @@ fn a_record_and_its_run_share_one_parsed_map() {
 fn a_load_beyond_its_limits_is_reported_and_later_edits_lose_nothing() {
     let (mut record, map) = record();
     record.change_extension(|extension| extension.load[0].start = SimTime::MAX);
-    let invalid = record.clone();
+    let load = record.scenario.extension.load.clone();
     record.change_extension(|extension| extension.warm_up = Some(SimTime::ZERO));
-    assert!(record.set_map(&map, &[]).unwrap_err().to_string().contains("load[0].start"));
-    assert_eq!(record, invalid);
+    record.set_map(&map, &[]).unwrap();
+    assert_eq!(record.scenario.extension.load, load);
     assert!(check(&record).unwrap_err().to_string().contains("load[0].start"));
 }

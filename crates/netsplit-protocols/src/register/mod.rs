@@ -96,6 +96,3 @@ impl Protocol for Register {
 }
 
 boots!(Register, watched by RegisterProperties);
-
-/// The old name of [`VersionInfo`]. A re-export, because a type alias cannot be used to import variants.
-pub use VersionInfo as Seen;

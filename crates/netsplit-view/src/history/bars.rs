@@ -159,6 +159,3 @@ fn place_labels(bars: &mut [BarPicture], width: f64) {
         };
     }
 }
-
-/// The old name of [`ViolationRole`]. A re-export, because a type alias cannot be used to import variants.
-pub use ViolationRole as Part;

@@ -140,6 +140,3 @@ fn from_quoted_printable(text: &str) -> Cow<'_, str> {
         ["#scenario=3D", "#s=3D", "#lesson=3D", "#src=3D"].iter().any(|item| whole.contains(item));
     if is_source { Cow::Owned(whole.replace("=3D", "=")) } else { Cow::Borrowed(text) }
 }
-
-/// The old name of [`TextSegment`]. A re-export, because a type alias cannot be used to import variants.
-pub use TextSegment as Part;
