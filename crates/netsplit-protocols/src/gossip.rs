@@ -3,6 +3,7 @@
 //! counter).
 
 use netsplit_sim::describe::Paper;
+use netsplit_sim::describe::evidence::{Clue, Evidence, Test};
 
 use crate::kit::prelude::*;
 
@@ -115,6 +116,9 @@ impl Peer {
             ctx.send(from, Message::Known(key, update));
         } else {
             ctx.note(Note::new(LEARN, values));
+            if ctx.disk().get(key) > Some(update) {
+                ctx.note(Note::new(ADOPT_OLDER, [node(ctx.me), node(from)]));
+            }
             self.learn(key, update, ctx);
         }
     }
@@ -146,7 +150,16 @@ rules_with_clients! {
     routine KNOW ("§1.4"): "{node} tells {node} that it already knew that {key} is {value}.";
     notable STOP ("§1.4"): "{node} stops spreading its news about {key}: {node} already knew it.";
     violation OLDER_WON: "{node} replaced its value of {key} with an older one.";
+    routine ADOPT_OLDER: "Because of its flaw, {node} adopts the value from {node}. It should keep its own, which is newer.";
 }
+
+/// What proves a violation: the news that the server had before, and where its flaw has acted.
+const EVIDENCE: Evidence = Evidence {
+    conflicts: &[Clue::last(OLDER_WON, LEARN, &[Test::Same(0, 0), Test::Same(2, 1)])],
+    quorums: &[],
+    flaws: &[ADOPT_OLDER],
+    rejections: &[],
+};
 
 roles! {
     SUSCEPTIBLE: "susceptible", 'S', Plain, Circle;
@@ -228,7 +241,7 @@ impl Describe for Gossip {
     }
 
     fn facts(_config: &Config, _about: &About) -> Facts {
-        Facts::default().with_replicas().with_requests([kind::CLIENT_REQUEST])
+        Facts::default().with_replicas().with_requests([kind::CLIENT_REQUEST]).with_evidence(EVIDENCE)
     }
 
     fn papers() -> &'static [Paper] {

@@ -45,6 +45,9 @@ impl Server {
             ctx.send_after_sync(from, Message::Refused { ballot, promised });
             return false;
         }
+        if ballot < promised {
+            ctx.note(Note::new(rules::IGNORE_PROMISE, [node(ctx.me), node(from)]));
+        }
         self.follow(from, ballot, ctx);
         // A chosen value is final, and this proposal carries the same value.
         if index > ctx.disk().chosen.last_index() {

@@ -39,6 +39,7 @@ impl Describe for MultiPaxos {
             .with_candidates([role::PROPOSER])
             .with_log(LogKind::Slots)
             .with_requests([kind::CLIENT_REQUEST])
+            .with_evidence(super::evidence::EVIDENCE)
             .with_sequences(super::sequences::facts(config))
     }
 

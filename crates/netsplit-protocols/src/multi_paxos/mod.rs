@@ -31,6 +31,7 @@ mod cards;
 mod config;
 mod describe;
 mod disk;
+mod evidence;
 mod leader;
 mod learner;
 mod message;

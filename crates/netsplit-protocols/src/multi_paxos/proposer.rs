@@ -55,6 +55,9 @@ impl Server {
         for (index, proposal) in accepted {
             let known = campaign.accepted.entry(index).or_insert(proposal);
             let is_better = if ctx.config.flaws.take_over_lowest {
+                if proposal.ballot != known.ballot {
+                    ctx.note(Note::new(rules::PREFER_LOWER, [node(ctx.me), index]));
+                }
                 proposal.ballot < known.ballot
             } else {
                 proposal.ballot > known.ballot
@@ -86,6 +89,9 @@ impl Server {
         let accepted = std::mem::take(&mut campaign.accepted);
         let round = ctx.disk().promised.round.into();
         ctx.note(Note::new(rules::LEAD, [node(ctx.me), promises.into(), needed.into(), round]));
+        if promises + ctx.config.phase_2_quorum() <= ctx.config.servers.into() {
+            ctx.note(Note::new(rules::LEAD_WITH_TOO_FEW, [node(ctx.me)]));
+        }
         self.begin_to_lead(accepted, ctx);
     }
 

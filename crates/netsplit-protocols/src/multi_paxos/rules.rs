@@ -34,4 +34,12 @@ rules_with_clients! {
     // Flaws.
     notable DISCARD_REPORTED ("§2.2, phase 2"):
         "Because of its flaw, {node} proposes a no-op for entry {n}, though a promise reports a value for it.";
+    routine PREFER_LOWER ("§2.2, phase 2"):
+        "Because of its flaw, {node} adopts the proposal with the lowest ballot for entry {n}. It should adopt the one with the highest.";
+    routine IGNORE_PROMISE ("§2.2, phase 2"):
+        "Because of its flaw, {node} accepts {node}'s proposal, though it has promised a higher ballot. It should refuse.";
+    routine FORGET_PROMISE ("§2.5"):
+        "Because of its flaw, {node} forgets its promise for round {n} when it restarts. It should keep the promise on its disk.";
+    routine LEAD_WITH_TOO_FEW ("§2.2, phase 1"):
+        "Because of its flaw, {node} leads with too few promises. It should wait for one more, to hear of every chosen value.";
 }

@@ -51,6 +51,7 @@ impl protocol::Server<MultiPaxos> for Server {
             machine.apply(disk.chosen.get(index).and_then(Option::as_ref));
         });
         if ctx.config.flaws.promise_not_persisted && disk.promised > Ballot::NONE {
+            ctx.note(Note::new(rules::FORGET_PROMISE, [node(ctx.me), disk.promised.round.into()]));
             ctx.persist(Write::Promise(Ballot::NONE));
         }
         let server = Self { role: Role::Acceptor, leader: None, machine };

@@ -51,6 +51,9 @@ impl Server {
         if accepted.is_some_and(|other| other != *proposal) && !ctx.config.flaws.accept_twice {
             tell(rules::REFUSE_SECOND, proposal, ctx);
         } else if accepted != Some(*proposal) {
+            if accepted.is_some() {
+                ctx.note(Note::new(rules::ACCEPT_SECOND, [node(ctx.me), proposal.number.0, proposal.view.0]));
+            }
             self.prepare(proposal, ctx);
         }
     }
@@ -106,6 +109,9 @@ impl Server {
         signers.insert(proposal.view.primary(ctx.topology.servers));
         if entry.accepted == Some(*proposal) && !is_known && signers.count() >= ctx.config.quorum() {
             tell(rules::PREPARED, proposal, ctx);
+            if ctx.config.flaws.small_quorums && 3 * signers.count() <= 2 * u32::from(ctx.topology.servers) {
+                ctx.note(Note::new(rules::PREPARE_WITH_TOO_FEW, [node(ctx.me), signers.count().into()]));
+            }
             ctx.persist(Write::Prepared(Certificate { proposal: *proposal, signers }));
             self.multicast(&Message::Commit(*proposal), ctx);
         }

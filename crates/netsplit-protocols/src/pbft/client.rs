@@ -103,6 +103,9 @@ impl Client {
             return;
         }
         let (me, key) = (node(ctx.me), u64::from(request.operation.key));
+        if equal < ctx.config.weak_quorum().into() {
+            ctx.note(Note::new(rules::TRUST_FIRST_REPLY, [me, ctx.config.weak_quorum().into()]));
+        }
         let outcome = match reply.answer {
             Answer::Done(value) => {
                 let is_read = request.operation.function == Function::Read;

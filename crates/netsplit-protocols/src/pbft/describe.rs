@@ -35,6 +35,7 @@ impl Describe for Pbft {
             .with_liars([role::LYING_PRIMARY, role::LIAR])
             .with_log(LogKind::Slots)
             .with_requests([kind::REQUEST])
+            .with_evidence(super::evidence::EVIDENCE)
     }
 
     fn papers() -> &'static [Paper] {

@@ -45,6 +45,7 @@ mod client;
 mod config;
 mod describe;
 mod disk;
+mod evidence;
 mod execution;
 mod liars;
 mod message;

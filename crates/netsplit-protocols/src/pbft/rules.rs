@@ -56,4 +56,15 @@ rules! {
          earlier.";
     violation BELIEVED_A_LIE ("§4.1"): "{node} accepts an answer that no honest server gave.";
     violation VIEW_FELL ("§4.4"): "{node} went back from view {n} to view {n}.";
+    // Flaws.
+    routine PREPARE_WITH_TOO_FEW ("§4.2"):
+        "Because of its flaw, {node} takes {n} servers for a quorum. It should wait for more than two thirds of them.";
+    routine ACCEPT_SECOND ("§4.2"):
+        "Because of its flaw, {node} accepts a second request as number {n} in view {n}. It should reject it.";
+    routine TRUST_VIEW_CHANGE ("§4.4"):
+        "Because of its flaw, {node} believes {node}'s VIEW-CHANGE. It should reject claims that no quorum has signed.";
+    routine TRUST_NEW_VIEW ("§4.4"):
+        "Because of its flaw, {node} believes {node}'s NEW-VIEW. It should check it against what a quorum reported.";
+    routine TRUST_FIRST_REPLY ("§4.1"):
+        "Because of its flaw, {node} believes the first reply. It should wait for {n} matching ones.";
 }

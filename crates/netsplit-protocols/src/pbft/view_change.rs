@@ -56,6 +56,9 @@ impl Server {
             let begun = Message::NewView(begun.clone());
             Self::send(from, begun, ctx);
         } else if Self::believes(&change, ctx) {
+            if ctx.config.flaws.unproven_view_change && !change.is_proven(ctx.config.quorum()) {
+                ctx.note(Note::new(rules::TRUST_VIEW_CHANGE, [node(ctx.me), node(from)]));
+            }
             self.count_view_change(from, change, ctx);
         } else {
             ctx.note(Note::new(rules::REFUSE_VIEW_CHANGE, [node(ctx.me), node(from), change.view.0]));
@@ -129,6 +132,9 @@ impl Server {
         let is_proven = new_view.is_proven(ctx.config.quorum())
             && new_view.view_changes.iter().all(|(_, change)| Self::believes(change, ctx));
         if is_proven || ctx.config.flaws.unproven_new_view {
+            if !is_proven {
+                ctx.note(Note::new(rules::TRUST_NEW_VIEW, [node(ctx.me), node(from)]));
+            }
             self.enter_view(&new_view, ctx);
         } else {
             ctx.note(Note::new(rules::REFUSE_NEW_VIEW, [node(ctx.me), node(from), new_view.view.0]));

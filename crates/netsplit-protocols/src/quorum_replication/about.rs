@@ -109,6 +109,7 @@ pub(super) fn facts() -> Facts {
         .with_candidates([role::STAND_IN])
         .with_requests([kind::REQUEST])
         .with_refusals(refusals())
+        .with_evidence(super::evidence::EVIDENCE)
         .with_client_params(&["read_level", "write_level"])
 }
 

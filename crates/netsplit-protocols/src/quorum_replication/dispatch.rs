@@ -19,7 +19,11 @@ impl protocol::Server<QuorumReplication> for Server {
         let (keys, hints) = (u64::from(kept.store.keys()), kept.hints.len() as u64);
         ctx.note(Note::new(rules::START, [node(ctx.me), keys, hints]));
         if ctx.config.flaws.hints_dropped && hints > 0 {
+            ctx.note(Note::new(rules::DROP_HINTS, [node(ctx.me)]));
             server.keep(Write::DropHints, ctx);
+        }
+        if ctx.config.flaws.dots_reused && (keys > 0 || !ctx.disk().store.taken().is_empty()) {
+            ctx.note(Note::new(rules::REUSE_NAMES, [node(ctx.me)]));
         }
         server.purge(ctx);
         server.resume_moves(ctx);

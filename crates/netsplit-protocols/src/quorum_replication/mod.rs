@@ -45,6 +45,7 @@ mod detector;
 mod disk;
 mod dispatch;
 mod driver;
+mod evidence;
 mod handoff;
 mod hints;
 mod job;

@@ -79,6 +79,7 @@ impl Server {
         if ctx.config.flaws.blind_repair {
             let args = [node(ctx.me), u64::from(key), node(from)];
             ctx.note(Note::new(rules::STORE_OVERWRITE, args));
+            ctx.note(Note::new(rules::REPAIR_BLINDLY, [node(ctx.me), node(from)]));
             self.put(key, object.clone(), ctx);
         } else {
             self.store(from, key, object, ctx);
@@ -89,6 +90,7 @@ impl Server {
 /// Sends an acknowledgement of stored data, after any pending disk writes are durable.
 pub(super) fn acknowledge(to: NodeId, message: Message, ctx: &mut Context<'_>) {
     if ctx.config.flaws.ack_before_durable {
+        ctx.note(Note::new(rules::ACKNOWLEDGE_EARLY, [node(ctx.me), node(to)]));
         ctx.send(to, message);
     } else {
         ctx.send_after_sync(to, message);

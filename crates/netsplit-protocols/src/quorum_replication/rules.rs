@@ -121,4 +121,13 @@ rules! {
     routine RELAY: "{node} passes the write of {key} on to {node}, in its own region.";
     // Timers.
     routine NOTHING_OVERDUE: "{node} checks its requests, and none is overdue.";
+    // Flaws.
+    routine REPAIR_BLINDLY ("§5"):
+        "Because of its flaw, {node} takes the repair from {node} unseen. It should compare the versions, and keep the newer.";
+    routine DROP_HINTS ("§4.6"):
+        "Because of its flaw, {node} drops its hints when it restarts. It should keep them on its disk.";
+    routine REUSE_NAMES ("§4.4"):
+        "Because of its flaw, {node} numbers its writes from 1 again. It should never use a number twice.";
+    routine ACKNOWLEDGE_EARLY ("§4.5"):
+        "Because of its flaw, {node} acknowledges the write to {node} before its disk has it. It should wait for the sync.";
 }

@@ -45,6 +45,7 @@ pub(super) fn facts() -> Facts {
         .with_requests([kind::CLIENT_REQUEST])
         .with_log(LogKind::Matching)
         .with_refusals(refusals())
+        .with_evidence(super::evidence::EVIDENCE)
 }
 
 roles! {

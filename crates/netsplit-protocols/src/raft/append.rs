@@ -56,6 +56,7 @@ impl Server {
         ctx.note(Note::new(rules::HEAR_LEADER, [node(ctx.me), node(leader), term.0]));
         self.become_follower(term, ctx);
         if ctx.config.flaws.vote_reset_in_term && ctx.disk().voted_for.is_some() {
+            ctx.note(Note::new(rules::RESET_VOTE, [node(ctx.me), term.0]));
             ctx.persist(Write::Vote(None));
         }
         self.leader = Some(leader);
@@ -83,6 +84,7 @@ impl Server {
         // What a snapshot has replaced cannot be dropped.
         let kept = append.last_new_index().max(ctx.disk().log.snapshot_index());
         if ctx.config.flaws.always_truncate && ctx.disk().log.last_index() > kept {
+            ctx.note(Note::new(rules::TRUNCATE_NEEDLESSLY, [node(ctx.me), kept.next().0]));
             ctx.persist(Write::TruncateFrom(kept.next()));
         }
         self.learn_commit_index(from, append, ctx);
@@ -119,7 +121,11 @@ impl Server {
         } else {
             append.last_new_index()
         };
-        self.learn_committed(from, append.leader_commit.min(known_equal), ctx);
+        let (committed, confirmed) = (append.leader_commit.min(known_equal), append.last_new_index());
+        if committed > confirmed.max(self.commit_index) {
+            ctx.note(Note::new(rules::COMMIT_UNCONFIRMED, [node(ctx.me), committed.0, confirmed.0]));
+        }
+        self.learn_committed(from, committed, ctx);
     }
 
     /// Applies the entries up to an index that the leader has committed.

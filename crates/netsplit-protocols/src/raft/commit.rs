@@ -35,6 +35,10 @@ impl Server {
         }
         let rule = if of_own_term { rules::COMMIT } else { rules::COMMIT_OLD_TERM };
         ctx.note(Note::new(rule, [me, on_majority.0, entry_term.0]));
+        if !of_own_term {
+            ctx.note(Note::new(rules::COUNT_OLD_REPLICAS, [me, entry_term.0, own_term.0]));
+        }
+        Self::note_small_quorum(|all| all.reached_above(self.commit_index, stored) >= Some(on_majority), ctx);
         let before = std::mem::replace(&mut self.commit_index, on_majority);
         self.apply_committed(ctx);
         self.answer_reads(ctx);

@@ -104,6 +104,9 @@ impl Server {
         ctx.note(verdict.note(node(ctx.me), node(from), request.term, term));
         let vote_granted = matches!(verdict, Verdict::Grant);
         if vote_granted {
+            if !Self::is_up_to_date(request, ctx.disk(), Flaws::default()) {
+                ctx.note(Note::new(rules::VOTE_FOR_OLDER_LOG, [node(ctx.me), node(from)]));
+            }
             if voted_for.is_none() {
                 ctx.persist(Write::Vote(Some(from)));
             }
@@ -180,6 +183,7 @@ impl Server {
             rules::BECOME_LEADER,
             [me, new.count(votes).into(), new.of.count().into(), term.0],
         ));
+        Self::note_small_quorum(|all| all.lacking(votes).is_none(), ctx);
         if let Some(old) = old {
             ctx.note(Note::new(rules::OLD_MAJORITY, [me, old.count(votes).into(), old.of.count().into()]));
         }

@@ -115,6 +115,9 @@ impl Server {
         {
             leadership.duties_mut().task = None;
             ctx.cancel_timer(timer::ORDER);
+            if !self.has_committed_in_its_term(ctx) {
+                ctx.note(Note::new(rules::CHANGE_EARLY, [node(ctx.me)]));
+            }
             self.append_configuration(first_step(wanted, ctx), ctx);
         }
     }
@@ -182,10 +185,13 @@ impl Server {
 
 /// Dissertation §4.1: if the voters differ by one, any old majority overlaps any new one, so the cluster can
 /// switch directly. Otherwise it goes through a joint configuration.
-fn first_step(wanted: Members, ctx: &Context<'_>) -> Members {
+fn first_step(wanted: Members, ctx: &mut Context<'_>) -> Members {
     let old = members(ctx).voters;
     let changed = old.without(wanted.voters).count() + wanted.voters.without(old).count();
     let most_direct = u32::from(ctx.config.reconfiguration == Reconfiguration::Auto);
+    if changed > 1 && ctx.config.flaws.direct_switch {
+        ctx.note(Note::new(rules::SWITCH_DIRECTLY, [node(ctx.me)]));
+    }
     if changed <= most_direct || ctx.config.flaws.direct_switch {
         wanted
     } else {

@@ -63,6 +63,7 @@ mod dispatch;
 mod election;
 mod empty_disk;
 mod entry;
+mod evidence;
 mod flaws;
 mod follower_reads;
 mod forwarding;

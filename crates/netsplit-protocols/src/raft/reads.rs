@@ -28,7 +28,12 @@ impl Server {
         let read = PendingRead::of(from, command);
         match ctx.config.read_mode {
             ReadMode::Local => self.answer_read(&read, rules::READ_LOCAL, ctx),
-            ReadMode::Lease if self.holds_lease(ctx) => self.answer_read(&read, rules::READ_LEASE, ctx),
+            ReadMode::Lease if self.holds_lease(ctx) => {
+                if self.has_sent_timeout_now() {
+                    ctx.note(Note::new(rules::KEEP_LEASE, [node(ctx.me)]));
+                }
+                self.answer_read(&read, rules::READ_LEASE, ctx);
+            }
             ReadMode::Log | ReadMode::ReadIndex | ReadMode::Lease => self.confirm_before(read, ctx),
         }
     }
@@ -119,11 +124,15 @@ impl Server {
     /// later time, so it ends leases for the rest of the term, even if the transfer is aborted.
     pub(super) fn holds_lease(&self, ctx: &Context<'_>) -> bool {
         let Role::Leader(leadership) = &self.role else { return false };
-        let is_given_up = leadership.duties().is_some_and(|duties| duties.has_sent_timeout_now)
-            && !ctx.config.flaws.lease_outlives_transfer;
+        let is_given_up = self.has_sent_timeout_now() && !ctx.config.flaws.lease_outlives_transfer;
         !is_given_up
             && self.has_committed_in_its_term(ctx)
             && leadership.lease.holds(ctx.now(), shortest_lease(ctx))
+    }
+
+    fn has_sent_timeout_now(&self) -> bool {
+        let Role::Leader(leadership) = &self.role else { return false };
+        leadership.duties().is_some_and(|duties| duties.has_sent_timeout_now)
     }
 
     /// §8: a leader has all committed entries, but knows which they are only once it has committed

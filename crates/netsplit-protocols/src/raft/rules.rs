@@ -156,4 +156,28 @@ rules! {
     notable STOP_PRE_VOTE ("dissertation §9.6"): "{node} stops asking for pre-votes.";
     // Flaws.
     notable COUNT_STALE_VOTE ("§5.1"): "Because of its flaw, {node} counts the vote that {node} gave in term {n} for term {n}.";
+    routine COUNT_OLD_REPLICAS ("§5.4.2"):
+        "Because of its flaw, {node} counts the replicas of an entry from term {n}. It should wait until an entry of its own term {n} is on a majority.";
+    routine FORGET_VOTE ("§5.2"):
+        "Because of its flaw, {node} forgets its vote in term {n} when it restarts. It should keep the vote on its disk.";
+    routine RESET_VOTE ("§5.2"):
+        "Because of its flaw, {node} forgets its vote in term {n} when it hears from the leader. It should keep the vote for the whole term.";
+    routine REPLY_EARLY ("§5.3"):
+        "Because of its flaw, {node} replies to {node} before its disk has the data. It should wait for the sync.";
+    routine COUNT_LIVE_ONLY ("§5.2"):
+        "Because of its flaw, {node} counts only the servers that it hears from. It should wait for a majority of all {n}.";
+    routine COMMIT_UNCONFIRMED ("§5.3"):
+        "Because of its flaw, {node} treats its own entries up to index {n} as committed. It should stop at index {n}, the last that the leader has confirmed.";
+    routine SWITCH_DIRECTLY ("§6"):
+        "Because of its flaw, {node} changes several voters at once. It should go through a joint configuration.";
+    routine CHANGE_EARLY ("dissertation §4.1"):
+        "Because of its flaw, {node} changes the configuration at once. It should first commit an entry of its own term.";
+    routine FORGET_SESSIONS ("§7"):
+        "Because of its flaw, {node} leaves the sessions of its clients out of its snapshot. It should keep them, to recognise a repeated command.";
+    routine KEEP_LEASE ("dissertation §6.4.1"):
+        "Because of its flaw, {node} still uses its lease after it has handed over. It should ask a majority first.";
+    routine VOTE_FOR_OLDER_LOG ("§5.4.1"):
+        "Because of its flaw, {node} votes for {node}, whose log is less up-to-date than its own. It should deny the vote.";
+    routine TRUNCATE_NEEDLESSLY ("§5.3"):
+        "Because of its flaw, {node} deletes its entries from index {n} on. It should keep them, since they conflict with nothing.";
 }

@@ -16,7 +16,7 @@ use super::about::timer;
 use super::choices::ReadMode;
 use super::contact::Contact;
 
-use super::disk::Write;
+use super::disk::{Disk, Write};
 use super::election::first_leader;
 use super::empty_disk::lost_members;
 use super::forwarding::Forwarding;
@@ -130,6 +130,7 @@ impl Server {
     /// §5.2: when servers start up, they begin as followers.
     fn start(&mut self, ctx: &mut Context<'_>) {
         if ctx.config.flaws.vote_not_persisted && ctx.disk().voted_for.is_some() {
+            ctx.note(Note::new(rules::FORGET_VOTE, [node(ctx.me), ctx.disk().current_term.0]));
             ctx.persist(Write::Vote(None));
         }
         let votes_at_once = ctx.config.vote_at_start && ctx.config.read_mode != ReadMode::Lease;
@@ -246,10 +247,21 @@ impl Server {
         members(ctx).quorum()
     }
 
+    /// Notes a decision that a true majority would not have made.
+    pub(super) fn note_small_quorum(is_enough: impl FnOnce(Quorum) -> bool, ctx: &mut Context<'_>) {
+        if ctx.config.flaws.majority_of_live && !is_enough(members(ctx).quorum()) {
+            ctx.note(Note::new(rules::COUNT_LIVE_ONLY, [node(ctx.me), members(ctx).voters.count().into()]));
+        }
+    }
+
     /// Figure 2: persistent state is updated on stable storage before responding, so a reply waits until all
     /// earlier writes are durable.
     pub(super) fn reply(to: NodeId, message: Message, ctx: &mut Context<'_>) {
         if ctx.config.flaws.reply_before_durable {
+            let promised = |disk: &Disk| (disk.current_term, disk.voted_for, disk.log.last_hash());
+            if promised(ctx.disk()) != promised(ctx.durable()) {
+                ctx.note(Note::new(rules::REPLY_EARLY, [node(ctx.me), node(to)]));
+            }
             ctx.send(to, message);
         } else {
             ctx.send_after_sync(to, message);

@@ -52,11 +52,13 @@ impl Server {
         let index = state.last_applied();
         // With a flaw, a conflict may have deleted applied entries.
         let Some((term, hash)) = log.term_at(index).zip(log.hash_at(index)) else { return };
+        let members = log.members_at(index);
         if ctx.config.flaws.snapshot_without_sessions {
+            ctx.note(Note::new(rules::FORGET_SESSIONS, [node(ctx.me)]));
             state.forget_sessions();
         }
         let bytes = METADATA + state.bytes() + ctx.config.snapshot_size;
-        let snapshot = Snapshot { index, term, hash, members: log.members_at(index), state, bytes };
+        let snapshot = Snapshot { index, term, hash, members, state, bytes };
         ctx.persist(Write::Snapshot(Arc::new(snapshot), ctx.config.trailing_entries));
         ctx.note(Note::new(rules::TAKE_SNAPSHOT, [node(ctx.me), index.0, ctx.disk().log.base().next().0]));
     }

@@ -87,6 +87,7 @@ impl Server {
         }
         let joined = match (&own, told) {
             (State::Counter(own), State::Counter(told)) if ctx.config.flaws.merge_by_sum => {
+                ctx.note(Note::new(rules::ADD_COUNTS, [node(ctx.me), node(from)]));
                 State::Counter(Rc::new(own.sum(told)))
             }
             _ => own.join(told),

@@ -225,6 +225,9 @@ impl Server {
         let coordination = &self.coordinations[position];
         let is_quick = coordination.needs < ctx.config.majority() || ctx.config.design == Design::Ap;
         if coordination.is_read() && (is_quick || ctx.config.flaws.read_without_write_back) {
+            if !is_quick {
+                ctx.note(Note::new(rules::SKIP_WRITE_BACK, [node(ctx.me)]));
+            }
             self.answer_without_write_back(position, &best, ctx);
             return true;
         }
@@ -245,6 +248,9 @@ impl Server {
         let told = u64::from(coordination.answered().count());
         let client = node(coordination.id.client);
         ctx.note(Note::new(rules::CHOOSE_TAG, [node(ctx.me), told, client, tag.number]));
+        if writer.is_none() {
+            ctx.note(Note::new(rules::OMIT_WRITER, [node(ctx.me), client, tag.number]));
+        }
         State::Tagged(Tagged { tag, value: coordination.operation.value })
     }
 
@@ -317,6 +323,7 @@ impl Server {
         let (rule, answer) = match coordination.phase {
             Phase::Query(..) => (rules::REFUSE_TOO_FEW, Answer::Refused(Refusal::TooFew)),
             Phase::Store(..) if calls_it_failed => {
+                ctx.note(Note::new(rules::REPORT_FAILURE, [node(ctx.me)]));
                 (rules::CALL_IT_FAILED, Answer::Refused(Refusal::OutOfTime))
             }
             Phase::Store(..) => (rules::CANNOT_TELL, Answer::Unknown),

@@ -38,6 +38,7 @@ impl Describe for Register {
             .with_leaders([role::PRIMARY])
             .with_candidates([role::COORDINATOR])
             .with_requests([kind::FORWARD, kind::CLIENT_REQUEST])
+            .with_evidence(super::evidence::EVIDENCE)
             .with_sequences(super::sequences::facts(config))
     }
 

@@ -55,6 +55,7 @@ mod coordination;
 mod describe;
 mod design;
 mod disk;
+mod evidence;
 mod message;
 mod primary_backup;
 mod properties;

@@ -106,4 +106,13 @@ rules! {
     violation REPLICA_SHRANK: "{node} replaced its value of {key} with an older one.";
     violation INVENTED: "{node} knows of updates to {key} from {node} that {node} never made.";
     violation ACKNOWLEDGED_IS_GONE: "{node} acts as primary, but lacks an update that was acknowledged to {node}.";
+    // Flaws.
+    routine SKIP_WRITE_BACK:
+        "Because of its flaw, {node} skips the write-back. It should first store what it has read on a majority.";
+    routine OMIT_WRITER:
+        "Because of its flaw, {node} tags {node}'s write with the bare number {n}. It should add the writer, to tell equal numbers apart.";
+    routine REPORT_FAILURE:
+        "Because of its flaw, {node} reports the write as failed. It should say that the outcome is unknown.";
+    routine ADD_COUNTS:
+        "Because of its flaw, {node} adds {node}'s counts to its own. It should take the maximum of each.";
 }

@@ -1,5 +1,6 @@
 //! What other code needs to know of a protocol in order to decide something.
 
+use super::evidence::Evidence;
 use super::sequence_facts::SequenceFacts;
 
 /// What the entries of a protocol's [`About`](super::About) mean. That description is for display, so changing a
@@ -26,6 +27,7 @@ pub struct Facts {
     is_leaderless: bool,
     log: Option<LogKind>,
     sequences: SequenceFacts,
+    evidence: Evidence,
 }
 
 /// How the servers' logs are related.
@@ -108,6 +110,17 @@ impl Facts {
     #[must_use]
     pub fn with_sequences(self, sequences: SequenceFacts) -> Self {
         Self { sequences, ..self }
+    }
+
+    /// Sets which events prove its violations and its decisions.
+    #[must_use]
+    pub fn with_evidence(self, evidence: Evidence) -> Self {
+        Self { evidence, ..self }
+    }
+
+    /// Which events prove its violations and its decisions.
+    pub fn evidence(&self) -> Evidence {
+        self.evidence
     }
 
     /// What the lines of a sequence need.

@@ -4,6 +4,7 @@
 pub mod conventions;
 pub mod display;
 mod event_sentences;
+pub mod evidence;
 mod facts;
 pub mod graph;
 pub mod membership;

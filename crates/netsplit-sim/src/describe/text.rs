@@ -36,6 +36,11 @@ impl About {
         self.arguments_of_form(rule, "node")
     }
 
+    /// The key that a note is about, if it names one.
+    pub fn key_argument(&self, note: &Note) -> Option<u32> {
+        self.arguments_of_form(note.rule, "key").first().map(|place| note.args[*place] as u32)
+    }
+
     /// The texts that a script has given as values of a note.
     pub fn text_arguments(&self, note: &Note) -> impl Iterator<Item = String> {
         self.arguments_of_form(note.rule, "text")
