@@ -47,7 +47,7 @@ fn is_due_to(bug: &Bug, finding: &Finding) -> bool {
     again.is_none_or(|again| again.goal != finding.goal)
 }
 
-fn aimed(bug: &Bug, seed: u64, runs: u64) -> Option<Finding> {
+pub(super) fn aimed(bug: &Bug, seed: u64, runs: u64) -> Option<Finding> {
     let search = search_for(&bug.record, seed);
     let mut results = Results::new(&search, runs, Shard::WHOLE);
     while let Some(number) = results.next_run() {

@@ -4,6 +4,7 @@ mod bugs;
 mod classic_bugs;
 mod differential;
 mod exhaustive;
+mod explanations;
 mod find_figures;
 mod find_nothing;
 mod mutants;

@@ -10,6 +10,7 @@ use netsplit_scenarios::sequence::LineResult;
 use netsplit_sim::describe::graph::JobCounts;
 use netsplit_sim::event::Event;
 use netsplit_sim::run::Run;
+use netsplit_view::explanation::{Explanation, subject_of};
 use netsplit_view::format;
 use netsplit_view::summary::{Status, Summary};
 use netsplit_view::text::sentence;
@@ -70,6 +71,9 @@ impl Report<'_> {
         outcome::write_servers(self.run, out)?;
         let summary = Summary::of(self.run, &self.opened.record);
         summary::write(&summary, out)?;
+        if self.lines.is_none() {
+            self.explanation(&summary, out)?;
+        }
         self.expectations(out)?;
         if let Some(lines) = self.lines {
             sequence_report::write_remarks(
@@ -122,6 +126,17 @@ impl Report<'_> {
         );
         writeln!(out, "at {} of {}, step {}: {events}, {done}", run.now(), run.until(), run.step().0)?;
         writeln!(out, "digest {}", run.digest())
+    }
+
+    /// Explains the first red verdict, if there is one.
+    fn explanation(&self, summary: &Summary, out: &mut dyn Write) -> io::Result<()> {
+        let scenario = &self.opened.record.scenario;
+        let Some(subject) = summary.answers().find_map(|it| subject_of(self.run, scenario, &it.verdict))
+        else {
+            return Ok(());
+        };
+        writeln!(out)?;
+        crate::explanation::write(&Explanation::of(self.run, &subject, self.run.step()), out)
     }
 
     fn expectations(&self, out: &mut dyn Write) -> io::Result<()> {

@@ -8,7 +8,7 @@ use netsplit_checkers::evidence::Judgement;
 use netsplit_explore::find::exhaustive::{Ending, Exhaustive};
 use netsplit_explore::find::{Coverage, Finding, Goal, Results, Search, Verdicts};
 use netsplit_sim::encode::Digest;
-use netsplit_view::causality::story::StoryLine;
+use netsplit_view::explanation::{Explanation, Unexplained};
 use netsplit_view::format;
 use serde_json::{Value, json};
 
@@ -79,7 +79,7 @@ pub(crate) struct Shrunk {
     pub(crate) link: String,
     /// The digest at the failure.
     pub(crate) digest: Digest,
-    pub(crate) story: Vec<StoryLine>,
+    pub(crate) explanation: Result<Explanation, Unexplained>,
 }
 
 impl SearchReport<'_> {
@@ -104,7 +104,7 @@ impl SearchReport<'_> {
             "Found a run with {before}; after shrinking it has {}, on {servers}.\n",
             finding.faults()
         )?;
-        crate::story::write(&shrunk.story, out)?;
+        crate::explanation::write(&shrunk.explanation, out)?;
         writeln!(out, "✗ {:>8}  {}", format::time(finding.time), visible(&finding.sentence))?;
         if let Some(sentence) = self.search.broken_assumptions(finding) {
             writeln!(out, "\n! {sentence}")?;
@@ -145,7 +145,7 @@ impl SearchReport<'_> {
     pub(crate) fn json(&self) -> Value {
         let shrunk = self.shrunk.as_ref();
         let finding = shrunk.map(|shrunk| &shrunk.finding);
-        let story = shrunk.into_iter().flat_map(|shrunk| &shrunk.story);
+        let story = shrunk.into_iter().flat_map(|shrunk| &shrunk.explanation).flat_map(|it| &it.sentences);
         let story = story
             .map(|line| json!({ "step": line.moment.step.0, "time": line.moment.time.0, "text": line.text }));
         let (runs, undecided) = match &self.tried {

@@ -5,6 +5,7 @@
 //! | module | what it holds |
 //! |---|---|
 //! | `pausing` | long work that lets the page draw in between |
+//! | [`subject`] | what an explanation is about |
 //! | [`document`] | scenarios and run records, their JSON form and their limits |
 //! | [`registry`] | the protocols, and what each claims and tolerates |
 //! | [`open`] | validating a record, and starting its run |
@@ -59,6 +60,7 @@ pub mod pausing;
 pub mod registry;
 pub mod sequence;
 pub mod stepping;
+pub mod subject;
 pub mod warnings;
 
 // `tests/outsider.rs`, the manual's example of a protocol, imports these two from here.

@@ -12,16 +12,16 @@
 //! | [`svg`] | elements, paths, colours and text widths |
 //! | [`stage`] | where nodes, links, walls and messages are, what they show, and what they are called |
 //! | [`text`] | events, interventions and conditions in words |
-//! | [`causality`] | causal cones, the story of a failure, and where two runs diverge |
+//! | [`causality`] | causal cones, and where two runs diverge |
 //! | [`timeline`] | marks, and faults as bands |
 //! | [`history`] | the client history as intervals |
-//! | [`explanation`] | why a run that a search has found fails |
 //! | [`summary`] | whether a run is right, whether it serves, and what was not checked |
 //! | [`metrics`] | charts, distributions, sweeps and answers |
 //! | [`drawing`] | the shapes that the page and exported images share |
 //! | [`spacetime`] | the space-time diagram |
 //! | [`diagram`] | the diagram of textbooks, with an arrow for each message |
 //! | [`sequence`] | the diagram of a sequence, and what goes wrong in its run |
+//! | [`explanation`] | why something has happened, as sentences beside a diagram |
 //! | [`panels`] | the inspector, menus, logs, stores, traces, "Why?" and the text alternative |
 //! | [`picture`] | standalone SVG export |
 //!

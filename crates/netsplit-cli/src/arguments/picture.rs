@@ -69,17 +69,19 @@ pub enum Kind {
     Metrics,
     /// A sequence as panels: one for each caption, or else for each line that changes something
     Strip,
+    /// Why the run fails: a few sentences beside the messages that prove them
+    Why,
 }
 
 impl Kind {
-    /// Converts the argument to the corresponding `What`; `None` for the strip, which shows several moments.
+    /// Converts the argument to the corresponding `What`; `None` for those that show several moments.
     pub fn what(self) -> Option<What> {
         Some(match self {
             Self::Stage => What::Stage,
             Self::Diagram => What::Diagram,
             Self::History => What::History,
             Self::Metrics => What::Metrics,
-            Self::Strip => return None,
+            Self::Strip | Self::Why => return None,
         })
     }
 }

@@ -6,6 +6,7 @@ use std::time::Instant;
 use anyhow::{Result, bail, ensure};
 use netsplit_explore::find::exhaustive::{Bounds, Exhaustive, GivenBounds};
 use netsplit_explore::find::{Finding, Options, Results, Search, Trial};
+use netsplit_scenarios::document::limits;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::link::fingerprint::Fingerprint;
 use netsplit_scenarios::link::{self, Position};
@@ -20,7 +21,7 @@ use crate::exit::Exit;
 use crate::files;
 use crate::progress::Progress;
 use crate::search_report::{SearchReport, Shrunk, Tried};
-use crate::{diagnostics, report, source, story};
+use crate::{diagnostics, explanation, report, source};
 
 /// The number of steps between progress reports.
 const SLICE: u32 = 2_000;
@@ -142,13 +143,17 @@ fn shrink(search: &Search, found: &Finding, err: &mut dyn Write) -> Result<Shrun
     if run.map().is_some() {
         rename(&*run, &mut finding.sentence);
     }
+    // The title and the summary describe the scenario's own run, which may be a healthy one.
+    let scenario = &mut finding.record.scenario;
+    (scenario.title, scenario.summary) =
+        (finding.sentence.chars().take(limits::TITLE).collect(), String::new());
     let fingerprint = Fingerprint::take(&mut *run, Step(finding.step))?;
     diagnostics::report(&finding.record.scenario, &*run, err)?;
     let position = Position { fingerprint: Some(fingerprint), ..finding.position() };
     Ok(Shrunk {
         link: link::share(&finding.record, &position, &[]).to_string(),
         digest: fingerprint.digest,
-        story: story::of(&finding)?,
+        explanation: explanation::of(&finding)?,
         faults_before: found.faults(),
         finding,
         elapsed,

@@ -18,7 +18,7 @@ use super::check_solution::before;
 use crate::arguments::SolutionArguments;
 use crate::driver::drive;
 use crate::exit::Exit;
-use crate::{diagnostics, handed_in, roll, source, story};
+use crate::{diagnostics, explanation, handed_in, roll, source};
 
 const COLUMNS: [&str; 8] = ["student", "exercise", "passed", "runs", "seed", "reason", "failing_run", "link"];
 
@@ -40,12 +40,12 @@ pub(super) fn grade_class(
     }
     let graded = |index| {
         let attempt = finish(attempts::best(&exercise, &students[index as usize], arguments.seed));
-        let story = attempt.grade.failure.as_ref().filter(|_| !arguments.csv).map(story::of).transpose();
-        (attempt, story)
+        let why = attempt.grade.failure.as_ref().filter(|_| !arguments.csv).map(explanation::of).transpose();
+        (attempt, why)
     };
     drive(0..students.len() as u64, graded, |grades| {
         let mut exit = Exit::Fine;
-        for (student, (Attempt { grade, origin, seed }, story)) in students.iter().zip(grades) {
+        for (student, (Attempt { grade, origin, seed }, why)) in students.iter().zip(grades) {
             let name = arguments.student.as_deref().unwrap_or(&student.name);
             // A student's link cannot choose the address.
             let failing_run =
@@ -62,8 +62,8 @@ pub(super) fn grade_class(
                 tell(name, &grade, &failing_run, out)?;
             }
             out.flush()?;
-            // Scripts read the marks, so the story stays out of them.
-            story::write(&story?.unwrap_or_default(), err)?;
+            // Scripts read the marks, so the explanation stays out of them.
+            why?.iter().try_for_each(|why| explanation::write(why, err))?;
             if !grade.has_passed {
                 exit = Exit::NotAsExpected;
             }

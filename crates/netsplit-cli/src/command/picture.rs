@@ -11,9 +11,11 @@ use netsplit_scenarios::sequence::{self, Draft, LineResult, Picture, Verdict};
 use netsplit_sim::describe::notation;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
+use netsplit_view::explanation::{Explanation, usual_subject};
 use netsplit_view::picture::sequence::Sheet;
 use netsplit_view::picture::strip::{self, StripOptions};
 use netsplit_view::picture::{Options, PRINT_WIDTH, Subject, Theme, What, svg};
+use netsplit_view::summary::Summary;
 
 use super::picture_document::{self, is_markdown};
 use crate::arguments::{Kind, PictureArguments};
@@ -58,6 +60,7 @@ pub(super) fn picture(
             transcript::refuse(stage_option(arguments).map(|name| (name, true)).as_slice())?;
             diagram(arguments, &draft, err)?
         }
+        (Kind::Why, _) => why(arguments, &mut opened)?,
         (Kind::Strip, None) => bail!("only an unchanged sequence has a strip; choose another --what"),
         (Kind::Strip, Some(draft)) => strip(arguments, &draft, err)?,
         (Kind::Diagram, Some(draft)) if stage_option(arguments).is_none() => diagram(arguments, &draft, err)?,
@@ -150,6 +153,30 @@ fn moment(arguments: &PictureArguments, opened: &mut Opened, what: What) -> Resu
     let (subject, options) = (Subject::new(&opened.record, &*run), options(arguments, opened, &*run, what));
     let in_theme = |theme| svg(&subject, what, &Options { theme, ..options.clone() });
     Ok(notation::with(run.names(), || arguments.theme.colours().draw(in_theme)))
+}
+
+/// A scenario's `point` may come before its failure, so only a moment that is asked for ends the run early.
+fn why(arguments: &PictureArguments, opened: &mut Opened) -> Result<String> {
+    let is_asked = arguments.at.is_some() || arguments.step.is_some();
+    let target =
+        if is_asked { target(arguments, opened) } else { Target::settle(arguments.seed, None, opened) };
+    let run = target.run(opened)?;
+    ensure!(
+        run.map().is_none(),
+        "a service map has traces instead of an explanation; use --what stage or metrics"
+    );
+    let summary = Summary::of(&*run, &opened.record);
+    let Some(subject) = usual_subject(&*run, &opened.record.scenario, &summary) else {
+        bail!(
+            "there is nothing to explain: up to {}, this run has no violation, lost write or outage",
+            run.now()
+        );
+    };
+    let explanation = Explanation::of(&*run, &subject, run.step())?;
+    let link = (!arguments.no_caption).then(|| address(arguments, opened, &*run));
+    let sheet =
+        Sheet::of_explanation(&explanation, arguments.size.map_or(PRINT_WIDTH, |size| size.width), link);
+    Ok(arguments.theme.colours().draw(|theme| sheet.svg(theme)))
 }
 
 /// The text of the sequence that gives exactly this run.

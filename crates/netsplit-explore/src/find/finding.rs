@@ -5,6 +5,7 @@ use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::faults::whole_faults::{is_fault, whole_faults};
 use netsplit_scenarios::link::Position;
 use netsplit_scenarios::registry::judge::model;
+use netsplit_scenarios::subject::Subject;
 use netsplit_sim::latency::Delay;
 use netsplit_sim::time::{SimDuration, SimTime};
 use serde::{Deserialize, Serialize};
@@ -40,15 +41,22 @@ impl Finding {
         whole_faults(script).iter().filter(|entries| is_fault(&script[entries[0]].what)).count()
     }
 
-    /// The name of the property that is violated, if one is.
-    pub fn property(&self) -> Option<&str> {
-        if let Goal::Property(name) = &self.goal { Some(name) } else { None }
-    }
-
     /// The consistency model that the history violates, if it violates one.
-    pub fn claim(&self) -> Option<Consistency> {
+    fn claim(&self) -> Option<Consistency> {
         let Goal::Inconsistent(claim) = &self.goal else { return None };
         Some(claim.of(model(&self.record.scenario)?))
+    }
+
+    /// What there is to explain at its step.
+    pub fn subject(&self) -> Subject {
+        match &self.goal {
+            Goal::Property(name) => Subject::Property(name.clone()),
+            Goal::Inconsistent(_) if let Some(claim) = self.claim() => Subject::Inconsistency(claim),
+            Goal::StaleRead => Subject::StaleRead,
+            Goal::LostWrite => Subject::LostWrite,
+            Goal::NoProgress => Subject::Outage,
+            _ => Subject::State(self.sentence.clone()),
+        }
     }
 
     /// Whether a schedule of steps has become a run in which a script's clock advances with every message.

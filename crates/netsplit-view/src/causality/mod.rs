@@ -1,6 +1,5 @@
-//! What led to what: causal cones, the story of a failure, and where two runs diverge.
+//! What led to what: causal cones, and where two runs diverge.
 
 pub mod cone;
 pub mod divergence;
 pub(crate) mod events_by_time;
-pub mod story;

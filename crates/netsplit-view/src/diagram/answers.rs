@@ -1,7 +1,8 @@
 //! The clients' requests with their answers, one on each line.
 
 use netsplit_sim::describe::{shown_key, shown_value};
-use netsplit_sim::history::{OpRow, Operation, Outcome, Value};
+use netsplit_sim::history::{Function, OpRow, Operation, Outcome, Value};
+use netsplit_sim::id::Step;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 use netsplit_words::say;
@@ -22,20 +23,27 @@ pub(crate) fn label(run: &dyn Run, operation: &Operation) -> String {
     let value = shown_value(operation.value);
     match operation {
         read if read.is_read() && has_one_key => say!("read").to_owned(),
-        other if other.is_read() || other.is_delete() => format::operation(other),
+        other if !is_plain_write(other) => format::operation(other),
         _ if has_one_key && value.starts_with(char::is_alphabetic) => value,
         write => format!("{}={value}", shown_key(write.key)),
     }
 }
 
 pub(crate) fn has_one_key(run: &dyn Run) -> bool {
-    run.names().is_some_and(|names| names.keys.len() <= 1)
+    match run.names() {
+        Some(names) => names.keys.len() <= 1,
+        None => run.history().iter().all(|row| row.operation.key == 0),
+    }
 }
 
 /// An operation with its verb: `write A`.
 pub(crate) fn request(run: &dyn Run, operation: &Operation) -> String {
     let what = label(run, operation);
-    if operation.is_read() || operation.is_delete() { what } else { say!("write {content}", content = what) }
+    if is_plain_write(operation) { say!("write {content}", content = what) } else { what }
+}
+
+fn is_plain_write(operation: &Operation) -> bool {
+    operation.function == Function::Write && !operation.is_delete()
 }
 
 fn named_request(run: &dyn Run, row: &OpRow) -> String {
@@ -47,7 +55,18 @@ fn named_request(run: &dyn Run, row: &OpRow) -> String {
 }
 
 pub(crate) fn answer(run: &dyn Run, row: &OpRow) -> String {
-    match row.returned_by(run.step()).map(|(_, outcome)| outcome) {
+    answer_by(run, row, run.step())
+}
+
+pub(crate) fn answer_by(run: &dyn Run, row: &OpRow, step: Step) -> String {
+    match row.returned_by(step).map(|(_, outcome)| outcome) {
+        Some(read)
+            if run.names().is_none()
+                && format::counts(run.history())
+                && let Some(count) = format::returned(&row.operation, read.clone(), true) =>
+        {
+            count
+        }
         None | Some(Outcome::Info) => say!("no answer").to_owned(),
         Some(Outcome::Fail) => say!("refused").to_owned(),
         Some(_) if !row.operation.is_read() => "OK".to_owned(),

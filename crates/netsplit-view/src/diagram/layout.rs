@@ -3,9 +3,9 @@
 use netsplit_sim::id::{MessageId, NodeId, Step, WallId};
 
 use super::area::Area;
-use super::labels;
 use super::rows::Rows;
-use super::story::{Aspect, Cell, Change, Ending, Fate, Lane, Remark, Section, Story, TextStyle};
+use super::story::{Aspect, Cell, Change, Ending, Fate, Lane, Numbered, Remark, Section, Story, TextStyle};
+use super::{draw, labels};
 use crate::geometry::Point;
 use crate::svg::element::Content;
 use crate::svg::measure::{self, Weight};
@@ -27,6 +27,11 @@ const PITCHES: [f64; 3] = [56.0, 68.0, 144.0];
 const TEXT_COLUMN: [f64; 2] = [140.0, 200.0];
 /// Longer remarks would push the lines apart, so they go below the arrows.
 const MOST_LINES_BESIDE: usize = 7;
+/// The disc with the number of a sentence, and the room that it takes.
+const NUMBER_RADIUS: f64 = 8.0;
+const NUMBER_WIDTH: f64 = 21.0;
+/// Sentences need more room than lines do.
+const SENTENCE_COLUMN: [f64; 2] = [180.0, 260.0];
 
 /// A story with a place for everything.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -196,10 +201,13 @@ impl Diagram {
         };
         let (left, right) = (edge(story.lanes.first()), edge(story.lanes.last()));
         let spare = width - left - right - gaps * least.max(roomy);
-        let column = if spare < TEXT_COLUMN[0] { 0.0 } else { spare.min(TEXT_COLUMN[1]) };
+        let has_sentences = story.sections.iter().any(|section| section.numbered.is_some());
+        let [narrowest, broadest] = if has_sentences { SENTENCE_COLUMN } else { TEXT_COLUMN };
+        let column = if spare < narrowest { 0.0 } else { spare.min(broadest) };
         let pitch = ((width - column - left - right) / gaps.max(1.0)).min(widest).max(least).floor();
         // A single lane still needs room for its boxes.
         let needed = (left + gaps * pitch + right).max(2.0 * (least + MARGIN));
+        let needed = if has_sentences { needed.max(width - column) } else { needed };
         let first = (column + (needed - gaps * pitch + left - right) / 2.0).round();
         let lanes = story.lanes.iter().zip(0..).map(|(lane, place)| PlacedLane {
             node: lane.node,
@@ -239,17 +247,27 @@ fn least_pitch(story: &Story) -> f64 {
 
 /// A line stands beside its arrows. Without room for that, it is written only if they do not say as much.
 fn add_section(rows: &mut Rows<'_>, section: &Section, column: f64) {
-    let line = [TextStyle::Note.of(&section.text)];
+    let (style, indent) = match section.numbered {
+        Some(Numbered { is_alarm: true, .. }) => (TextStyle::Alarm, NUMBER_WIDTH),
+        Some(_) => (TextStyle::Label, NUMBER_WIDTH),
+        None => (TextStyle::Note, 0.0),
+    };
+    let line = Vec::from_iter((!section.text.is_empty()).then(|| style.of(&section.text)));
     let width = rows.width();
     let top = rows.begin_section();
     if section.text.is_empty() && section.events.is_empty() && section.remarks.is_empty() {
         return rows.skip_section();
     }
     let (beside, across) = (column - 2.0 * MARGIN, width - 2.0 * MARGIN);
+    let corner = Point::new(MARGIN + indent, if section.numbered.is_some() { top + 3.0 } else { top });
+    if let Some(Numbered { number, .. }) = section.numbered {
+        let centre = Point::new(MARGIN + NUMBER_RADIUS, corner.y + LINE_HEIGHT / 2.0);
+        rows.add_marks(draw::numbered("diagram-point", centre, NUMBER_RADIUS, number));
+    }
     let below_line = match (column > 0.0, section.is_evident) {
-        (true, _) => write(rows, &wrapped(&line, beside), Point::new(MARGIN, top)),
+        (true, _) => write(rows, &wrapped(&line, beside - indent), corner),
         (false, false) => {
-            let bottom = write(rows, &wrapped(&line, across), Point::new(MARGIN, top));
+            let bottom = write(rows, &wrapped(&line, across - indent), corner);
             rows.level(bottom);
             bottom
         }

@@ -13,6 +13,7 @@ use super::layout::{Arrow, Diagram, LINE_HEIGHT, PlacedBox, Span, SpanKind, Text
 use super::marks::{self, Marked};
 use super::story::{Aspect, Cell, Change, Cut, Ending, Event, Fate, Remark, Story, TextStyle};
 use crate::geometry::Point;
+use crate::svg::element::Content;
 
 /// The least distance between two things on a lane.
 const GAP: f64 = 3.0;
@@ -110,6 +111,10 @@ impl<'a> Rows<'a> {
     /// Ends a section that takes no room.
     pub(crate) fn skip_section(&mut self) {
         self.diagram.bands.push([self.diagram.height; 2]);
+    }
+
+    pub(crate) fn add_marks(&mut self, marks: impl IntoIterator<Item = Content>) {
+        self.diagram.marks.extend(marks);
     }
 
     pub(crate) fn add_text(&mut self, text: Text) {

@@ -58,6 +58,15 @@ impl Shown {
         Self { role, details: run.state_facts().server(server, &view).details, ..Self::default() }
     }
 
+    /// A lane that begins in the middle of a run. Its first boxes have its log, its values and a role that matters.
+    pub(crate) fn before_excerpt(run: &dyn Run, server: NodeId) -> Self {
+        let mut shown = Self::at_start(run, server);
+        if run.facts().is_leader(shown.role) || run.facts().is_candidate(shown.role) {
+            shown.role = u16::MAX;
+        }
+        shown
+    }
+
     /// Lets the next boxes have all details that have a value. A student needs to know how a server begins.
     pub(crate) fn forget_details(&mut self) {
         self.details.retain(|detail| detail.is_unset);
@@ -237,6 +246,12 @@ pub(crate) fn own_value(run: &dyn Run, server: NodeId, key: u32, colours: &Value
     let facts = run.state_facts().server(server, &run.node(server));
     let held = Held::all(run, server, &facts).into_iter().find(|held| held.key == key)?;
     Some(Change::Shows(Aspect::Values, vec![held.cell(run, colours)]))
+}
+
+/// The box of what a server holds under a key, also if that is nothing.
+pub(crate) fn value(run: &dyn Run, server: NodeId, key: u32, colours: &ValueColours) -> Change {
+    let nothing = || Change::Shows(Aspect::Values, vec![keyed_cell(run, key, say!("nothing").to_owned())]);
+    own_value(run, server, key, colours).unwrap_or_else(nothing)
 }
 
 /// The box of a write that a server stamps and at once discards, because it holds a later timestamp. No message may

@@ -69,8 +69,8 @@ impl Fate {
     }
 }
 
-/// What one line has caused.
-#[derive(Clone, Debug, PartialEq)]
+/// What one line has caused, or what one sentence of an explanation is about.
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Section {
     /// The line as its author wrote it, after a tick if it is an expectation that is met.
     pub text: String,
@@ -80,6 +80,17 @@ pub struct Section {
     pub events: Vec<Event>,
     /// Its caption, and what must be said about it.
     pub remarks: Vec<Remark>,
+    /// Set if its text is a sentence of an explanation.
+    pub numbered: Option<Numbered>,
+}
+
+/// The place of a sentence in an explanation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Numbered {
+    /// Its number, from one.
+    pub number: usize,
+    /// Whether it states what has gone wrong.
+    pub is_alarm: bool,
 }
 
 /// Something that happens on one lane.
@@ -228,7 +239,10 @@ impl Story {
     pub fn description(&self) -> String {
         let mut lines = Vec::new();
         for section in &self.sections {
-            lines.push(format!("{}:", section.text));
+            lines.extend(match section.numbered {
+                Some(Numbered { number, .. }) => Some(format!("{number}. {}", section.text)),
+                None => (!section.text.is_empty()).then(|| format!("{}:", section.text)),
+            });
             lines.extend(section.events.iter().filter_map(|event| self.sentence(event)));
             lines.extend(section.remarks.iter().map(|remark| remark.text.clone()));
         }

@@ -3,18 +3,37 @@
 use netsplit_sim::describe::display::MessageLabel;
 use netsplit_sim::event::Sent;
 use netsplit_sim::history::{OpRow, Outcome};
-use netsplit_sim::run::Run;
+use netsplit_sim::id::NodeId;
+use netsplit_sim::intervention::{CrashKind, Intervention};
+use netsplit_sim::run::{Run, Status};
 use netsplit_words::say;
 
 use super::answers;
 use super::story::{Aspect, Change, Fate, Message, Section};
 use super::{clocks, servers};
 
-/// What a message in flight is and carries. It has the name that lines use for it, if it has one.
+/// The name of a kind of message. It is the one that lines use, if there is one.
+pub(crate) fn name(run: &dyn Run, kind: u8) -> &'static str {
+    let in_lines = run.facts().sequences().messages.iter().find(|(_, own)| *own == kind);
+    in_lines.map_or(run.about().messages[usize::from(kind)].short, |(name, _)| *name)
+}
+
+/// The server that an intervention stops or lets go on, its new status, and the words on its lane.
+pub(crate) fn fault(what: &Intervention) -> Option<(NodeId, Status, &'static str)> {
+    Some(match *what {
+        Intervention::Crash(server, CrashKind::LoseDisk) => (server, Status::Crashed, say!("disk lost")),
+        Intervention::Crash(server, CrashKind::LoseUnsynced) => (server, Status::Crashed, say!("power lost")),
+        Intervention::Crash(server, CrashKind::KeepWritten) => (server, Status::Crashed, say!("crashed")),
+        Intervention::Pause(server) => (server, Status::Paused, say!("paused")),
+        Intervention::Resume(server) => (server, Status::Up, say!("resumed")),
+        Intervention::Restart(server) => (server, Status::Up, say!("restarted")),
+        _ => return None,
+    })
+}
+
+/// What a message in flight is and carries.
 pub(crate) fn label(run: &dyn Run, sent: &Sent) -> String {
-    let facts = run.facts();
-    let in_lines = facts.sequences().messages.iter().find(|(_, kind)| *kind == sent.kind);
-    let name = in_lines.map_or(run.about().messages[usize::from(sent.kind)].short, |(name, _)| *name);
+    let name = name(run, sent.kind);
     let content = match (run.display().message_content(sent.id), run.display().message_label(sent.id)) {
         (Some(content), _) | (None, MessageLabel::Carries(content)) => content,
         (None, MessageLabel::No) if sent.id.link.to.is_client() => return say!("refused").to_owned(),

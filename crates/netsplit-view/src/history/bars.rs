@@ -112,6 +112,8 @@ fn bar(
 ) -> BarPicture {
     let (from, to) = (scale.x(operation.called), scale.x(end(account, operation)));
     let standing = Standing::of(operation);
+    // A tick would vouch for the answer that breaks the model.
+    let sign = if look.stuck == Some(row) && standing == Standing::Done { '!' } else { standing.sign() };
     let begin = from.clamp(0.0, look.width - LEAST);
     BarPicture {
         row,
@@ -123,8 +125,7 @@ fn bar(
         goes_on: standing.is_open() || to > look.width,
         standing,
         part: part(look, row),
-        label: [&words::short(&account.naming, operation), " ", standing.sign().encode_utf8(&mut [0; 4])]
-            .concat(),
+        label: format!("{} {sign}", words::short(&account.naming, operation)),
         label_x: None,
         spoken: words::spoken(account, row),
     }
@@ -147,6 +148,7 @@ fn part(look: &Look, row: Row) -> ViolationRole {
 fn place_labels(bars: &mut [BarPicture], width: f64) {
     for at in 0..bars.len() {
         let next = bars.get(at + 1).map_or(width, |next| next.from);
+        let before = at.checked_sub(1).map_or(0.0, |before| bars[before].from);
         let bar = &mut bars[at];
         let wide = text_width(&bar.label, LETTERS);
         let fits = |from: f64, to: f64| to - from >= wide + 2.0 * PAD;
@@ -154,6 +156,8 @@ fn place_labels(bars: &mut [BarPicture], width: f64) {
             Some(bar.from + PAD)
         } else if fits(bar.to - PAD, next) && !bar.goes_on {
             Some(bar.to + PAD / 2.0)
+        } else if bar.part == ViolationRole::Stuck && fits(before, bar.from) {
+            Some(bar.from - wide - PAD / 2.0)
         } else {
             None
         };

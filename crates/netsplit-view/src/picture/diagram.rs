@@ -55,7 +55,12 @@ pub(super) fn draw(markup: &mut Markup, subject: &Subject<'_>, options: &Options
 }
 
 fn picture(subject: &Subject<'_>, options: &Options) -> SpaceTime {
-    let view = View { spacing: Spacing::Quiet, reach: Reach::Cursor, ..View::new(subject.window(options)) };
+    let view = View {
+        spacing: Spacing::Quiet,
+        reach: Reach::Cursor,
+        has_heartbeats: false,
+        ..View::new(subject.window(options))
+    };
     space_time(subject.run, &view, &subject.layout, &subject.record.script)
 }
 

@@ -14,7 +14,7 @@
 //! | the metrics | `metrics` |
 //! | the legend | `legend` |
 //! | a sequence as a strip of panels | `strip` |
-//! | a sequence as its diagram | `sequence` |
+//! | a sequence or an explanation as its diagram | `sequence` |
 //! | following the reader's dark mode | `colours` |
 //!
 //! ```

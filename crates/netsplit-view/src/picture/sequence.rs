@@ -1,4 +1,4 @@
-//! The diagram of a sequence as a file: its title, its lanes in one column or several, and its legend.
+//! The diagram of a sequence or of an explanation as a file: its title, its lanes in one column or several, and its legend.
 
 use std::ops::Range;
 
@@ -13,6 +13,7 @@ use super::{PRINT_WIDTH, Role, Theme};
 use crate::diagram::layout::{self, FONT_SIZE, LINE_HEIGHT, MARGIN};
 use crate::diagram::story::{Remark, TextStyle};
 use crate::diagram::{Diagram, Story, draw};
+use crate::explanation::Explanation;
 use crate::geometry::Point;
 use crate::sequence::Figure;
 use crate::sequence::{ReplayError, anomalies, link_to, problems};
@@ -80,6 +81,24 @@ impl Sheet {
             }
         }
         Ok(best)
+    }
+
+    /// Arranges an explanation in a width. `link` reopens its run.
+    pub fn of_explanation(explanation: &Explanation, width: f64, link: Option<String>) -> Self {
+        let Explanation { title, story, .. } = explanation;
+        let diagram = Diagram::of(story, width);
+        let wrapped = |words: Remark| layout::wrapped(&[words], diagram.width - 2.0 * MARGIN);
+        let description = [title.clone(), story.description()].into_iter().chain(story.legend.clone());
+        Self {
+            title: title.clone(),
+            link,
+            description: Vec::from_iter(description).join("\n"),
+            head: wrapped(TextStyle::Strong.of(title)),
+            legend: story.legend.iter().map(|legend| wrapped(TextStyle::Note.of(legend))).collect(),
+            columns: columns(&diagram, 1),
+            diagram,
+            room: None,
+        }
     }
 
     /// Arranges the lines for a column of an article, at their own size.

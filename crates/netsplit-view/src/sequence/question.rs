@@ -41,7 +41,13 @@ pub(super) fn sections(
             section.events.iter().filter_map(|event| stated(event, start, messages)).collect()
         };
         remarks.extend(line.caption.iter().map(|caption| TextStyle::Caption.of(caption)));
-        sections.push(Section { text: line.text.clone(), is_evident: false, events, remarks });
+        sections.push(Section {
+            text: line.text.clone(),
+            is_evident: false,
+            events,
+            remarks,
+            numbered: None,
+        });
     }
     drop_open_requests(&mut sections);
     sections

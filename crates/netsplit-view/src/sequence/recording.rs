@@ -8,7 +8,7 @@ use netsplit_sim::describe::notation;
 use netsplit_sim::event::{self, Arrival, EventKind, Loss, Sent};
 use netsplit_sim::history::{Moment, OpRow, Operation};
 use netsplit_sim::id::{MessageId, NodeId};
-use netsplit_sim::intervention::{CrashKind, Intervention};
+use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::{Run, Status};
 use netsplit_words::say;
 
@@ -117,7 +117,7 @@ impl<'a> Recorder<'a> {
         let is_evident = !events.is_empty() && !self.draft.is_wait(step) && !servers::is_script(&*self.run);
         let is_met = self.draft.is_expectation(step) && line.sign() == '✓';
         let text = if is_met { ["✓ ", &line.text].concat() } else { line.text.clone() };
-        self.sections.push(Section { text, is_evident, events, remarks });
+        self.sections.push(Section { text, is_evident, events, remarks, numbered: None });
         Ok(())
     }
 
@@ -273,18 +273,10 @@ impl<'a> Recorder<'a> {
     }
 
     fn record_fault(&mut self, what: &Intervention) {
-        let (server, words) = match *what {
-            Intervention::Crash(server, CrashKind::LoseDisk) => (server, say!("disk lost")),
-            Intervention::Crash(server, CrashKind::LoseUnsynced) => (server, say!("power lost")),
-            Intervention::Crash(server, _) => (server, say!("crashed")),
-            Intervention::Pause(server) => (server, say!("paused")),
-            Intervention::Resume(server) => (server, say!("resumed")),
-            Intervention::Restart(server) => {
-                self.servers[usize::from(server.index())].restart(&*self.run, server);
-                (server, say!("restarted"))
-            }
-            _ => return,
-        };
+        let Some((server, _, words)) = wording::fault(what) else { return };
+        if matches!(what, Intervention::Restart(_)) {
+            self.servers[usize::from(server.index())].restart(&*self.run, server);
+        }
         self.add(server, Change::Becomes(self.run.status(server), words));
     }
 

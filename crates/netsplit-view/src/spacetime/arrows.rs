@@ -1,9 +1,11 @@
 //! Messages as slanted arrows, from the sender's lane to the receiver's lane or to where they were lost.
 
 use netsplit_sim::describe::Tone;
+use netsplit_sim::describe::sequence_facts::SequenceFacts;
 use netsplit_sim::event::{Event, EventKind, Fate, Sent};
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::{MessageId, NodeId, Step};
+use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 
 use super::VisibleRun;
@@ -51,6 +53,15 @@ impl Arrow {
     /// The sender and the send event: one end of the causal edge.
     pub fn sender(&self) -> (NodeId, Step) {
         (self.id.link.from, self.sent.step)
+    }
+
+    /// Whether it is a routine message that has arrived, or the answer to one. One that is lost may explain a timeout.
+    pub(super) fn is_heartbeat(&self, run: &dyn Run) -> bool {
+        let SequenceFacts { routine, answers, .. } = *run.facts().sequences();
+        let trigger = run.event(self.sent.step).map(|event| event.kind);
+        let answers_one = matches!(trigger, Some(EventKind::Deliver { kind, .. }) if routine.contains(&kind));
+        self.end == End::Arrived
+            && (routine.contains(&self.kind) || answers_one && answers.contains(&self.kind))
     }
 
     /// The receiver and the event that handled the message; `None` if it was not handled or had to wait first.

@@ -11,6 +11,7 @@ use super::VisibleRun;
 use super::scale::Scale;
 use crate::format;
 use crate::stage::node_picture::{self, Answer, RolePicture};
+use crate::stage::stale_reads;
 
 /// A participant's lane.
 #[derive(Clone, Debug, PartialEq)]
@@ -185,6 +186,10 @@ fn operations(shown: VisibleRun<'_>, scale: &Scale, id: NodeId) -> Vec<Operation
 fn bar(shown: VisibleRun<'_>, scale: &Scale, row: &OpRow) -> OperationBar {
     let (label, answer) = node_picture::operation_line(shown.run, row, shown.horizon.step);
     let returned = row.returned_by(shown.horizon.step).map(|(moment, _)| moment);
+    let (label, answer) = match stale_reads::missed_write(shown.run, row) {
+        Some(_) => (label.replacen('✓', &["! ", say!("stale")].concat(), 1), Answer::Unknown),
+        None => (label, answer),
+    };
     OperationBar {
         from_x: scale.x_of(row.invoked),
         to_x: returned.map_or_else(|| scale.x(shown.horizon.time), |moment| scale.x_of(moment)),

@@ -57,6 +57,8 @@ pub struct View {
     pub spacing: Spacing,
     /// Participants without a lane.
     pub hidden: BTreeSet<NodeId>,
+    /// Whether the heartbeats that arrive, and their answers, are drawn among the messages of requests.
+    pub has_heartbeats: bool,
     /// Whether known events after the cursor are shown.
     pub reach: Reach,
     /// How many arrows, and how many dots, are drawn individually. Above this limit they are bundled, with a count.
@@ -133,7 +135,14 @@ pub const MOST_EVENTS: u64 = 20_000;
 impl View {
     /// A view of all participants over this window, as far as the run is known.
     pub fn new(window: Window) -> Self {
-        Self { window, spacing: Spacing::Even, hidden: BTreeSet::new(), reach: Reach::Known, room: 2_000 }
+        Self {
+            window,
+            spacing: Spacing::Even,
+            hidden: BTreeSet::new(),
+            has_heartbeats: true,
+            reach: Reach::Known,
+            room: 2_000,
+        }
     }
 }
 
@@ -192,7 +201,10 @@ pub fn space_time(run: &dyn Run, view: &View, layout: &Layout, script: &[Entry])
     let (arrows, dots) = if crowded {
         (Vec::new(), Vec::new())
     } else {
-        let (arrows, late) = arrows::arrows(shown, &scale, &order, &walls);
+        let (mut arrows, late) = arrows::arrows(shown, &scale, &order, &walls);
+        if !view.has_heartbeats && !run.history().is_empty() {
+            arrows.retain(|arrow| !arrow.is_heartbeat(run));
+        }
         let dots = dots::dots(shown, &scale, &order, &late);
         (bundle::arrows(arrows, view.room), bundle::dots(dots, view.room))
     };

@@ -137,7 +137,9 @@ fn violation(account: &Account, what: Consistency, witness: &Witness) -> Finding
         not = claims::not(what),
         time = account.time(claims::since(account, witness.stuck))
     );
-    let proof = words::proof(account, &account.history, witness);
+    let proof = words::proof(account, &account.history, witness)
+        .into_iter()
+        .chain(session_guarantee(account, witness));
     Finding {
         explanation: [since]
             .into_iter()
@@ -147,6 +149,22 @@ fn violation(account: &Account, what: Consistency, witness: &Witness) -> Finding
         moment: account.moments.get(witness.stuck).map(|(invoked, returned)| returned.unwrap_or(*invoked)),
         ..Finding::new(what.name(), Status::Failed, say!("Not consistent"), &culprit(account, witness))
     }
+}
+
+/// The session guarantee that a read breaks if it has missed an operation of its own client.
+fn session_guarantee(account: &Account, witness: &Witness) -> Option<String> {
+    let Reason::Missed { read, missed, .. } = witness.reasons.first()? else { return None };
+    let [read, missed] = [read, missed].map(|row| &account.operations()[*row]);
+    let guarantee = if missed.request == Request::Read {
+        Consistency::MonotonicReads
+    } else {
+        Consistency::ReadYourWrites
+    };
+    let is_own = account
+        .people
+        .iter()
+        .any(|it| it.processes.contains(&read.process) && it.processes.contains(&missed.process));
+    is_own.then(|| say!("this also breaks {model}", model = words::noun(guarantee)))
 }
 
 /// The operation that cannot be explained, in a few words.

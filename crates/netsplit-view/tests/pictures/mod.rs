@@ -14,7 +14,6 @@ mod papers;
 mod sequences;
 mod stage;
 mod stories;
-mod story;
 mod subjects;
 mod typed_logs;
 mod wall_detours;

@@ -14,7 +14,7 @@ pub(super) const TOOLS: [&str; 2] = ["xtask", release_tools::PACKAGE];
 
 /// Parts of the names of the tests that try thousands of runs or inputs. The default tier keeps the random fault
 /// schedules of the protocols that are written in Rust.
-const SEARCHES: [&str; 25] = [
+const SEARCHES: [&str; 26] = [
     "claims::models::",
     "claims::scripts::",
     "fuzz::",
@@ -28,6 +28,7 @@ const SEARCHES: [&str; 25] = [
     "runs::travel::",
     "search::classic_bugs::",
     "search::differential::",
+    "search::explanations::",
     "search::find_",
     "search::mutants::",
     "search::student_bugs::",

@@ -63,16 +63,22 @@ pub(in crate::stage) fn lines(
         let stands_out = is_by_hand(run, row);
         texts.into_iter().map(move |text| ResultLine { text, answer, stands_out })
     };
-    let by_hand = rows.clone().next().filter(|row| is_by_hand(run, row));
-    let kept = kept_in_view(run, client.id, rows.clone());
     let shown = match detail {
         Detail::Operations(count) => {
+            let kept = kept_in_view(run, client.id, rows.clone());
             let older = kept.filter(|kept| rows.clone().take(count).all(|row| row.invoked != kept.invoked));
             rows.take(count - usize::from(older.is_some())).chain(older).collect()
         }
-        _ => Vec::from_iter(by_hand.or(kept).or_else(|| telling(run, rows))),
+        _ => Vec::from_iter(main_result(run, client.id)),
     };
     shown.into_iter().flat_map(line).collect()
+}
+
+/// The request whose result stands beside a client if there is room for only one.
+pub fn main_result(run: &dyn Run, client: NodeId) -> Option<&OpRow> {
+    let rows = reported(run).rev().filter(|row| row.client == client);
+    let by_hand = rows.clone().next().filter(|row| is_by_hand(run, row));
+    by_hand.or_else(|| kept_in_view(run, client, rows.clone())).or_else(|| telling(run, rows))
 }
 
 /// The requests whose results are reported: all but those that have led to a sequence's typed logs.

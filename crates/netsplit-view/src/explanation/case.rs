@@ -1,0 +1,143 @@
+//! The run that is being explained, with a cursor of its own.
+
+use std::collections::BTreeSet;
+
+use netsplit_scenarios::edit::code;
+use netsplit_scenarios::pausing::pause;
+use netsplit_scenarios::subject::Subject;
+use netsplit_sim::describe::{Mark, Weight};
+use netsplit_sim::history::OpRow;
+use netsplit_sim::id::{NodeId, Step};
+use netsplit_sim::note::Note;
+use netsplit_sim::run::{self, Run, Stopped};
+
+use super::scene::{Outline, Scene};
+use super::subjects::request_of_outage;
+use super::tape::Tape;
+use super::{Progress, Unexplained};
+use crate::format;
+use crate::history::served;
+
+/// The steps that are replayed between two pauses. One of a script can take 0.2 ms.
+pub(super) const REPLAYED_AT_ONCE: u32 = 32;
+/// The steps that are copied to the tape between two pauses.
+const COPIED_AT_ONCE: u64 = 256;
+/// The tape begins so many steps before the first request of a subject, which leaves room for an election.
+const BEFORE_REQUEST: u64 = 20_000;
+
+pub(super) struct Case {
+    pub(super) run: Box<dyn Run>,
+    pub(super) tape: Tape,
+    /// Nothing later is known.
+    pub(super) end: Step,
+    /// The steps that have invoked a request, ascending.
+    invocations: Vec<Step>,
+    progress: Progress,
+}
+
+impl Case {
+    pub(super) async fn open(run: Box<dyn Run>, end: Step, progress: Progress) -> Result<Self, Stopped> {
+        let mut case = Self { run, tape: Tape::default(), end, invocations: Vec::new(), progress };
+        case.go(end).await?;
+        case.invocations = case.run.history().iter().map(|row| row.invoked.step).collect();
+        Ok(case)
+    }
+
+    /// Chooses the scenes. The cursor must be at the end.
+    pub(super) async fn outline(&mut self, subject: &Subject) -> Result<Outline, Unexplained> {
+        let request = match subject {
+            Subject::Property(name) => return self.violation(name).await,
+            Subject::Inconsistency(claim) => return self.inconsistency(*claim).await,
+            Subject::LostWrite => return self.lost_write().await,
+            Subject::State(sentence) => return self.state(sentence).await,
+            Subject::StaleRead => self.latest_stale_read(),
+            Subject::Request(invoked) => served::row(&*self.run, *invoked),
+            Subject::Outage => request_of_outage(&*self.run),
+        };
+        let request = request.cloned().ok_or(Unexplained::Nothing)?;
+        self.request(&request).await
+    }
+
+    /// Moves the cursor to just after a step.
+    pub(super) async fn go(&mut self, step: Step) -> Result<(), Stopped> {
+        if step != self.run.step() {
+            self.run.approach_step(step)?;
+            while self.run.run_to_step(step, REPLAYED_AT_ONCE)? == run::Progress::Underway {
+                pause().await;
+            }
+        }
+        Ok(())
+    }
+
+    /// Makes the tape of the steps that lead up to `last`, which is the end from now on.
+    pub(super) async fn record(&mut self, first: Step, last: Step) -> Result<(), Stopped> {
+        (self.tape, self.end) = (Tape::starting_at(first), last);
+        for step in (first.0..=last.0).map(Step) {
+            let is_evicted = step > Step(0) && self.run.event(step).is_none();
+            if is_evicted {
+                // Only a replay restores an event, so the cursor must pass it.
+                self.go(Step(step.0 - 1)).await?;
+                self.run.step_forward()?;
+            }
+            self.tape.add(&*self.run, step, self.invocations.binary_search(&step).is_ok());
+            if step.0 % if is_evicted { REPLAYED_AT_ONCE.into() } else { COPIED_AT_ONCE } == 0 {
+                self.progress.set((step.0 - first.0) as f64 / (last.0 - first.0 + 1) as f64);
+                pause().await;
+            }
+        }
+        Ok(())
+    }
+
+    /// Makes the tape for these requests.
+    pub(super) async fn record_around(&mut self, rows: &[&OpRow], last: Step) -> Result<(), Stopped> {
+        let first = rows.iter().map(|row| row.invoked.step).min().unwrap_or(last);
+        self.record(Step(first.0.saturating_sub(BEFORE_REQUEST)), last).await
+    }
+
+    /// The sentence of the last notable note of a step, or of a marked one. Violations and printed lines do not count.
+    pub(super) fn noted(&self, step: Step) -> Option<String> {
+        let rule = |note: &Note| &self.run.about().rules[usize::from(note.rule)];
+        let notes = self.tape.notes_in(step..=step).iter().map(|(_, note)| note).filter(|note| {
+            rule(note).weight == Weight::Notable
+                && rule(note).mark != Some(Mark::Violation)
+                && !code::is_printed(&*self.run, note)
+                && !self.run.facts().evidence().flaws.contains(&note.rule)
+        });
+        notes.max_by_key(|note| rule(note).mark.is_some()).map(|note| self.sentence(note))
+    }
+
+    pub(super) fn sentence(&self, note: &Note) -> String {
+        format::capital(&self.run.about().sentence(note))
+    }
+
+    /// The servers at which something of these scenes happens.
+    pub(super) fn servers_in<'a>(&self, scenes: impl IntoIterator<Item = &'a Scene>) -> BTreeSet<NodeId> {
+        let mut nodes = BTreeSet::new();
+        for scene in scenes {
+            let links = scene.all_messages().map(|index| self.tape.messages[index].id.link);
+            nodes.extend(links.flat_map(|link| [link.from, link.to]));
+            nodes.extend(scene.steps.iter().filter_map(|step| self.tape.event(*step).node));
+        }
+        nodes.retain(|node| !node.is_client());
+        nodes
+    }
+
+    /// The step in which a server took the role that it has after a step, and that role.
+    pub(super) fn role_at(&self, server: NodeId, step: Step) -> Option<(Step, u16)> {
+        let roles = self.run.roles(server);
+        let (since, role) = roles[..roles.partition_point(|(since, _)| since.step <= step)].last()?;
+        Some((since.step, *role))
+    }
+
+    /// The step in which a server became the cluster's leader, if it believes after this step that it is.
+    pub(super) fn leads_since(&self, server: NodeId, step: Step) -> Option<Step> {
+        let (since, role) = self.role_at(server, step)?;
+        let facts = self.run.facts();
+        (facts.has_cluster_leader() && facts.is_leader(role)).then_some(since)
+    }
+}
+
+/// `n1, n2 and n4`.
+pub(super) fn listed(nodes: impl IntoIterator<Item = NodeId>) -> String {
+    format::joined(&Vec::from_iter(BTreeSet::from_iter(nodes).iter().map(NodeId::to_string)))
+}

@@ -1,0 +1,236 @@
+//! What was in the way: messages that did not arrive, faults, and deliberate flaws.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
+
+use netsplit_sim::event::EventKind;
+use netsplit_sim::fault::{self, FaultKind};
+use netsplit_sim::id::{MessageId, NodeId, Step};
+use netsplit_sim::intervention::Intervention;
+use netsplit_sim::run::Status;
+use netsplit_words::say;
+
+use super::case::{Case, listed};
+use super::proof::Reach;
+use super::scene::Scene;
+use super::tape::{Flight, Hindrance, MessageIndex};
+use crate::diagram::story::{Change, TextStyle};
+use crate::diagram::wording;
+use crate::text::{intervention_text, sentence};
+
+/// A scene has arrows to so many servers that a message did not reach.
+const MOST_RECEIVERS: usize = 4;
+/// An explanation tells so many faults of one sort, the latest.
+const MOST_FAULTS: usize = 3;
+
+impl Case {
+    /// The scene of messages that had not arrived by a step. It draws the first to each receiver, and counts its
+    /// repeats in `period`. `what` is what they carry, if the name of their kind does not say it.
+    pub(super) fn missing(
+        &self,
+        messages: &[MessageIndex],
+        period: RangeInclusive<Step>,
+        what: Option<&str>,
+    ) -> Option<Scene> {
+        let mut first_to = BTreeMap::new();
+        for index in messages {
+            if first_to.len() < MOST_RECEIVERS {
+                first_to.entry(self.tape.messages[*index].to()).or_insert(*index);
+            }
+        }
+        let mut scene = Scene::at(first_to.values().map(|index| self.tape.messages[*index].sent).max()?);
+        let mut groups = BTreeMap::<(Hindrance, NodeId, u8), Vec<NodeId>>::new();
+        for index in first_to.into_values() {
+            let flight = &self.tape.messages[index];
+            let hindrance = flight.hindrance(*period.end())?;
+            let is_repeat =
+                |it: &Flight| (it.id.link, it.kind) == (flight.id.link, flight.kind) && it.is_blocked();
+            let repeats = self.tape.find(period.clone(), is_repeat).len();
+            scene.repeats.extend((repeats > 1 && flight.is_blocked()).then_some((index, repeats)));
+            scene.messages.insert(index);
+            groups.entry((hindrance, flight.from(), flight.kind)).or_default().push(flight.to());
+        }
+        for ((hindrance, from, kind), receivers) in groups {
+            let what = what.map_or_else(|| self.quoted(kind), str::to_owned);
+            scene.say(hindered(hindrance, &what, from, &receivers));
+        }
+        Some(scene)
+    }
+
+    /// The name of a kind of message, as its arrows have it.
+    pub(super) fn quoted(&self, kind: u8) -> String {
+        say!("“{name}”", name = wording::name(&*self.run, kind))
+    }
+
+    /// Why a server's timer has expired: the messages that would have reset it, or the fault of their sender.
+    pub(super) fn silence(&self, timeout: Step) -> Option<Scene> {
+        let event = self.tape.event(self.tape.decided_in(timeout));
+        let Some(EventKind::Timer { node, timer, .. }) = event.kind else { return None };
+        let reset_by =
+            self.run.about().timers.get(usize::from(timer.0)).filter(|_| !node.is_client())?.reset_by;
+        let is_awaited = |flight: &Flight| flight.to() == node && reset_by.contains(&flight.kind);
+        let is_of_leader = |flight: &Flight| self.leads_since(flight.from(), flight.sent).is_some();
+        let awaited = self.tape.find(self.tape.first()..=timeout, |it| is_awaited(it) && is_of_leader(it));
+        let heard =
+            awaited.iter().rposition(|index| self.tape.messages[*index].handled_by(timeout).is_some());
+        let unheard = &awaited[heard.map_or(0, |place| place + 1)..];
+        if let Some(lost) = unheard.iter().find(|index| self.tape.messages[**index].is_blocked()) {
+            return self.missing(&[*lost], self.tape.messages[*lost].sent..=timeout, None);
+        }
+        let leader = self.tape.messages[*awaited.last()?].from();
+        self.outages(&BTreeSet::from([leader]), timeout..=timeout).pop()
+    }
+
+    /// The election that has made a server the leader in this step, after the silence that has led to it.
+    pub(super) fn election(&self, elected: Step) -> Scene {
+        let mut scene = Scene::at(elected);
+        let start = self.prove(&mut scene, elected, Reach::DECISION);
+        scene.sentences.extend(self.noted(elected).or_else(|| self.new_role(elected)));
+        let Some(mut before) = self.silence(self.tape.event(start).origin) else { return scene };
+        before.append(scene);
+        before
+    }
+
+    pub(super) fn new_role(&self, step: Step) -> Option<String> {
+        let node = self.tape.event(step).node?;
+        let (_, role) = self.role_at(node, step).filter(|(since, _)| *since == step)?;
+        Some(say!("{node} becomes {role}.", node, role = self.run.about().roles[usize::from(role)].name))
+    }
+
+    /// The step of an entry of the fault schedule, if it has had an effect by the end.
+    pub(super) fn applied_in(&self, entry: usize) -> Option<Step> {
+        let applied = self.run.outcome(entry).filter(|applied| applied.refused.is_none());
+        applied.map(|applied| applied.moment.step).filter(|step| *step <= self.end)
+    }
+
+    /// The crashes and pauses of these servers that reach into a period.
+    pub(super) fn outages(&self, servers: &BTreeSet<NodeId>, period: RangeInclusive<Step>) -> Vec<Scene> {
+        let scenes = fault::scheduled(&*self.run).into_iter().filter_map(|fault| {
+            let (FaultKind::Crash(server) | FaultKind::Pause(server)) = fault.kind else { return None };
+            let start = self.applied_in(fault.start.entry).filter(|start| start <= period.end())?;
+            let end = fault.end.and_then(|end| Some((end.entry, self.applied_in(end.entry)?)));
+            if !servers.contains(&server) || end.is_some_and(|(_, end)| end < *period.start()) {
+                return None;
+            }
+            let mut scene = Scene::at(start);
+            scene.sentences.extend(intervention_text::told_at(&*self.run, fault.start.entry));
+            scene.steps.insert(start);
+            if let Some((entry, end)) = end.filter(|(_, end)| end <= period.end()) {
+                scene.sentences.extend(intervention_text::told_at(&*self.run, entry));
+                scene.steps.insert(end);
+            }
+            Some(scene)
+        });
+        latest(scenes.collect())
+    }
+
+    /// The interventions up to the end that pass a test.
+    pub(super) fn interventions(&self, test: impl Fn(&Intervention) -> bool) -> Vec<Scene> {
+        let entries = self.run.script().iter().enumerate().filter(|(_, entry)| test(&entry.what));
+        let scenes = entries.filter_map(|(entry, _)| {
+            let mut scene = Scene::at(self.applied_in(entry)?);
+            scene.say(intervention_text::told_at(&*self.run, entry)?);
+            Some(scene)
+        });
+        latest(scenes.collect())
+    }
+
+    /// The wrong clocks of the nodes in these scenes.
+    pub(super) fn wrong_clocks(&self, scenes: &[Scene]) -> Vec<Scene> {
+        let servers = self.servers_in(scenes);
+        self.interventions(|what| match what {
+            Intervention::ClockOffset(node, _) | Intervention::ClockDrift(node, _) => {
+                node.is_client() || servers.contains(node)
+            }
+            _ => false,
+        })
+    }
+
+    /// Begins a scene with what the fault schedule has done to its messages.
+    pub(super) fn tell_tampering(&self, scene: &mut Scene) {
+        let told = self.run.script().iter().enumerate().filter_map(|(entry, scheduled)| {
+            let id = scheduled.what.message().filter(|_| self.applied_in(entry).is_some())?;
+            let mut drawn = scene.all_messages().map(|index| &self.tape.messages[index]);
+            let flight = drawn.find(|flight| match scheduled.what {
+                Intervention::Duplicate(_) => flight.id.copy > 0 && MessageId { copy: 0, ..flight.id } == id,
+                _ => flight.id == id,
+            })?;
+            let (what, from, to) = (self.quoted(flight.kind), flight.from(), flight.to());
+            match scheduled.what {
+                Intervention::Duplicate(_) => {
+                    Some(say!("{what} from {from} reaches {to} twice.", what, from, to))
+                }
+                Intervention::Retime(_, at) if at > scheduled.at => {
+                    Some(say!("{what} from {from} to {to} is delayed.", what, from, to))
+                }
+                Intervention::Tamper(_, how) => {
+                    let how = sentence::tamper_name(&*self.run, how);
+                    Some(say!("{what} from {from} to {to} is tampered with: {how}.", what, from, to, how))
+                }
+                _ => None,
+            }
+        });
+        let told = latest(told.collect());
+        scene.sentences.splice(..0, told);
+    }
+
+    /// Where a deliberate flaw has acted on the servers of these scenes. A flaw that acts all the time matters most
+    /// where it is drawn, and where a crash follows.
+    pub(super) fn flaw(&self, scenes: &[Scene]) -> Option<Scene> {
+        let flaws = self.run.facts().evidence().flaws;
+        let servers = self.servers_in(scenes);
+        let mut drawn = BTreeSet::from_iter(scenes.iter().flat_map(|scene| &scene.steps).copied());
+        drawn.extend(scenes.iter().flat_map(Scene::all_messages).map(|index| self.tape.messages[index].sent));
+        let last = scenes.last()?.at;
+        let culprit = self.tape.event(last).node;
+        let restarted = BTreeMap::from_iter(servers.iter().map(|it| (*it, self.run.status_at(*it, last))));
+        let notes =
+            self.tape.notes_in(self.tape.first()..=last).iter().filter(|(_, it)| flaws.contains(&it.rule));
+        let (step, note) = notes.max_by_key(|(step, _)| {
+            let node = self.tape.event(*step).node;
+            let status = node.and_then(|node| restarted.get(&node));
+            let crashes =
+                status.is_some_and(|(status, since)| since.step > *step && *status != Status::Paused);
+            (drawn.contains(step), crashes, node == culprit, status.is_some())
+        })?;
+        let mut scene = Scene::at(*step);
+        self.prove(&mut scene, *step, Reach::TRIGGER);
+        scene.say(self.sentence(note));
+        let mark = Change::Mark(TextStyle::Alarm.of(say!("flaw")));
+        scene.marks.extend(self.tape.event(*step).node.map(|node| (*step, node, mark)));
+        Some(scene)
+    }
+}
+
+fn latest<T>(mut all: Vec<T>) -> Vec<T> {
+    all.split_off(all.len().saturating_sub(MOST_FAULTS))
+}
+
+fn hindered(hindrance: Hindrance, what: &str, from: NodeId, receivers: &[NodeId]) -> String {
+    let (to, count) = (listed(receivers.iter().copied()), receivers.len());
+    match hindrance {
+        Hindrance::Wall => say!("The wall stops {what} on its way from {from} to {to}.", what, from, to),
+        Hindrance::Crash => {
+            say!(
+                "{to} {count, plural, one {is} other {are}} down, so {what} from {from} is lost.",
+                to,
+                count,
+                what,
+                from
+            )
+        }
+        Hindrance::Loss => say!("The network loses {what} on its way from {from} to {to}.", what, from, to),
+        Hindrance::Overload => say!("A full queue at {to} drops {what} from {from}.", to, what, from),
+        Hindrance::Pause => {
+            say!(
+                "{to} {count, plural, one {is} other {are}} paused, so {what} from {from} waits.",
+                to,
+                count,
+                what,
+                from
+            )
+        }
+        Hindrance::Queue => say!("{what} from {from} is still in the queue of {to}.", what, from, to),
+        Hindrance::Delay => say!("{what} is still on its way from {from} to {to}.", what, from, to),
+    }
+}

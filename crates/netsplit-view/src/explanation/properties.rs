@@ -1,0 +1,297 @@
+//! A violated property, or any other state of the servers: the events that conflict, and the faults between them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use netsplit_scenarios::edit::code;
+use netsplit_scenarios::pausing::pause;
+use netsplit_sim::describe::{Mark, Violation};
+use netsplit_sim::event::EventKind;
+use netsplit_sim::id::{NodeId, Step};
+use netsplit_sim::intervention::Intervention;
+use netsplit_sim::run::{Status, Stopped};
+use netsplit_words::say;
+
+use super::Unexplained;
+use super::case::{Case, listed};
+use super::proof::Reach;
+use super::scene::{Outline, Scene};
+use super::tape::Flight;
+use crate::diagram::story::{Aspect, Cell, Change, TextStyle};
+
+/// The causes of a violation are sought among so many steps, and the changes of a script's fields among fewer.
+const SEARCHED: u64 = 200_000;
+const FIELDS_FOLLOWED: u64 = 5_000;
+/// The most earlier events of an explanation.
+const MOST_EVENTS: usize = 3;
+/// The most characters of a field's value in a sentence, and of a field in a box.
+const LONGEST_VALUE: usize = 40;
+const LONGEST_BOX: usize = 20;
+
+/// A step that has changed what a property reads at one server.
+struct FieldChange {
+    step: Step,
+    server: NodeId,
+    /// `decision = commit`.
+    fields: Vec<(&'static str, String)>,
+    /// Whether no other server had these values. Otherwise the server has probably just caught up.
+    is_new: bool,
+}
+
+impl Case {
+    pub(super) async fn violation(&mut self, name: &str) -> Result<Outline, Unexplained> {
+        let properties = self.run.about().properties;
+        let found =
+            self.run.violations().iter().find(|(_, it)| properties[usize::from(it.property)].name == name);
+        let (moment, Violation { property, note }) = *found.ok_or(Unexplained::Nothing)?;
+        let (end, title) = (moment.step, properties[usize::from(property)].title);
+        let mut outline = Outline { key: self.run.about().key_argument(&note), ..Outline::default() };
+        outline.title = say!("Why “{title}” is violated", title);
+        let verdict = self.sentence(&note);
+        if self.run.map().is_some() {
+            self.end = end;
+            return Ok(self.faults_before(outline, verdict));
+        }
+        self.record(Step(end.0.saturating_sub(SEARCHED)), end).await?;
+        let named =
+            BTreeSet::from_iter(code::nodes_of(&*self.run, &note).into_iter().filter(|it| !it.is_client()));
+        // A liveness property fails at its deadline, whatever happens in that step.
+        let is_deadline = self.run.facts().is_liveness(property);
+        let mut conclusion = if is_deadline { Scene::at(end) } else { self.decision(end) };
+        if code::is_script(&*self.run) {
+            for change in self.field_changes(property, &named).await? {
+                match self.changing(&change) {
+                    scene if change.step == end => conclusion = scene,
+                    scene => outline.scenes.push(scene),
+                }
+            }
+            outline.scenes.extend(self.overtaken(end).filter(|_| !is_deadline));
+            outline.is_partial = true;
+        } else {
+            for clue in self.run.facts().evidence().conflicts {
+                let earlier = self.tape.notes_in(self.tape.first()..=Step(end.0.saturating_sub(1)));
+                let mut linked = earlier.iter().filter(|(_, earlier)| clue.links(earlier, &note));
+                let Some((step, note)) = (if clue.takes_first { linked.next() } else { linked.next_back() })
+                else {
+                    continue;
+                };
+                let mut scene = self.decision(*step);
+                if self.noted(*step).is_none() {
+                    scene.sentences = vec![self.sentence(note)];
+                }
+                outline.scenes.push(scene);
+            }
+            outline.is_partial = outline.scenes.is_empty() && conclusion.repeats.is_empty();
+        }
+        conclusion.say(verdict);
+        conclusion.sentences.extend(self.two_leaders());
+        let culprit = self.tape.event(end).node.filter(|_| !is_deadline).or(named.first().copied());
+        let mark = Change::Mark(TextStyle::Alarm.of(say!("violation")));
+        conclusion.marks.extend(culprit.map(|node| (end, node, mark)));
+        self.add_faults(&mut outline, conclusion, &named);
+        Ok(outline)
+    }
+
+    /// How the servers have come to lead, or to stand for election.
+    pub(super) async fn state(&mut self, sentence: &str) -> Result<Outline, Unexplained> {
+        let mut outline = Outline { title: say!("What has led to this").to_owned(), ..Outline::default() };
+        if self.run.map().is_some() {
+            return Ok(self.faults_before(outline, sentence.to_owned()));
+        }
+        let end = self.end;
+        self.record(Step(end.0.saturating_sub(SEARCHED)), end).await?;
+        let facts = self.run.facts();
+        let roles = self.run.topology().servers().filter_map(|server| self.role_at(server, end));
+        let roles = roles.filter(|(_, role)| {
+            facts.has_cluster_leader() && (facts.is_leader(*role) || facts.is_candidate(*role))
+        });
+        let steps = roles
+            .map(|(since, _)| since)
+            .filter(|since| (self.tape.first().max(Step(1))..end).contains(since));
+        outline.scenes = steps.take(MOST_EVENTS).map(|step| self.decision(step)).collect();
+        outline.is_partial = outline.scenes.is_empty();
+        let mut conclusion = self.decision(end);
+        conclusion.say(sentence.to_owned());
+        self.add_faults(&mut outline, conclusion, &BTreeSet::new());
+        Ok(outline)
+    }
+
+    /// A service map has traces, so its explanation only names the faults.
+    fn faults_before(&self, mut outline: Outline, sentence: String) -> Outline {
+        outline.scenes =
+            self.interventions(|what| what.is_fault() || matches!(what, Intervention::Order(..)));
+        outline.scenes.push(Scene { sentences: vec![sentence], ..Scene::at(self.end) });
+        outline
+    }
+
+    /// The oldest message that the one which a step handles has overtaken on the way to its receiver.
+    fn overtaken(&self, step: Step) -> Option<Scene> {
+        let trigger = &self.tape.messages[self.tape.event(step).handles?];
+        let is_overtaken = |it: &Flight| {
+            (it.to(), it.kind) == (trigger.to(), trigger.kind)
+                && !it.is_blocked()
+                && it.handled_by(step).is_none()
+        };
+        let earlier = self.tape.find(self.tape.first()..=Step(trigger.sent.0.checked_sub(1)?), is_overtaken);
+        self.missing(earlier.get(..1)?, step..=step, None)
+    }
+
+    fn two_leaders(&self) -> Option<String> {
+        let is_up = |server: &NodeId| self.run.status_at(*server, self.end).0 != Status::Crashed;
+        let leaders = self.run.topology().servers().filter(is_up);
+        let leaders = Vec::from_iter(leaders.filter(|server| self.leads_since(*server, self.end).is_some()));
+        let is_news = leaders.iter().any(|server| self.leads_since(*server, self.end) == Some(self.end));
+        (leaders.len() == 2 && is_news)
+            .then(|| say!("There are two leaders: {servers}.", servers = listed(leaders)))
+    }
+
+    /// What a node has done in a step, and what has led to it.
+    fn decision(&self, step: Step) -> Scene {
+        let event = self.tape.event(step);
+        if event.node.is_some_and(|node| self.leads_since(node, step) == Some(step)) {
+            return self.election(step);
+        }
+        let is_marked = |mark| matches!(mark, Some(Mark::Commit | Mark::Client | Mark::Election));
+        let rules = self.run.about().rules;
+        let is_decision =
+            self.tape.notes_in(step..=step).iter().any(|(_, it)| is_marked(rules[usize::from(it.rule)].mark));
+        let ended =
+            self.run.history().iter().rfind(|row| row.returned.as_ref().is_some_and(|it| it.0.step == step));
+        let mut scene = match ended.filter(|_| !code::is_script(&*self.run)) {
+            Some(row) => Scene { at: step, ..self.in_brief(row) },
+            None => {
+                let mut scene = Scene::at(step);
+                let has_quorum = is_decision
+                    || code::is_script(&*self.run)
+                    || self.run.facts().sequences().consensus.is_none();
+                self.prove(&mut scene, step, if has_quorum { Reach::DECISION } else { Reach::TRIGGER });
+                scene.sentences.extend(self.noted(step).or_else(|| self.trigger(step)));
+                scene
+            }
+        };
+        scene.steps.insert(step);
+        scene
+    }
+
+    /// What has made a node act in a step.
+    fn trigger(&self, step: Step) -> Option<String> {
+        let event = self.tape.event(self.tape.decided_in(step));
+        match (event.handles.map(|index| &self.tape.messages[index]), event.kind?) {
+            (Some(message), _) => {
+                let (what, from, to) = (self.quoted(message.kind), message.from(), message.to());
+                Some(say!("{to} receives {what} from {from}.", to, what, from))
+            }
+            (None, EventKind::Timer { node, timer, .. }) if !node.is_client() => {
+                let name = self.run.about().timers.get(usize::from(timer.0))?.name;
+                Some(say!("The timer “{name}” runs out at {node}.", name, node))
+            }
+            _ => None,
+        }
+    }
+
+    /// The changes that matter most: the last at each server that the violation names, and then the latest news.
+    async fn field_changes(
+        &mut self,
+        property: u16,
+        named: &BTreeSet<NodeId>,
+    ) -> Result<Vec<FieldChange>, Stopped> {
+        let first = Step(self.end.0.saturating_sub(FIELDS_FOLLOWED));
+        self.go(first).await?;
+        let read = |case: &Self, server| case.run.checks().fields_read(property, server);
+        let mut values = BTreeMap::from_iter(self.run.topology().servers().map(|it| (it, read(self, it))));
+        let mut changes = Vec::new();
+        for step in (first.0 + 1..=self.end.0).map(Step) {
+            self.go(step).await?;
+            let Some(server) = self.tape.event(step).node.filter(|node| !node.is_client()) else { continue };
+            let now = read(self, server);
+            let fields = Vec::from_iter(now.iter().filter(|field| !values[&server].contains(field)).cloned());
+            if !fields.is_empty() {
+                let is_new = values.values().all(|other| fields.iter().any(|field| !other.contains(field)));
+                changes.push(FieldChange { step, server, fields, is_new });
+                values.insert(server, now);
+            }
+            pause().await;
+        }
+        // What a timer does to a server that the violation does not name is rarely a cause.
+        changes.retain(|it| {
+            named.is_empty() || named.contains(&it.server) || self.tape.event(it.step).handles.is_some()
+        });
+        let mut seen = BTreeSet::new();
+        let ranked = changes.into_iter().rev().map(|change| {
+            let is_last_of_named =
+                change.step < self.end && named.contains(&change.server) && seen.insert(change.server);
+            ((change.step < self.end, !is_last_of_named, !change.is_new), change)
+        });
+        let mut ranked = Vec::from_iter(ranked);
+        ranked.sort_by_key(|(rank, _)| *rank);
+        let count =
+            MOST_EVENTS + usize::from(ranked.first().is_some_and(|(_, change)| change.step == self.end));
+        Ok(ranked.into_iter().take(count).map(|(_, change)| change).collect())
+    }
+
+    fn changing(&self, FieldChange { step, server, fields, .. }: &FieldChange) -> Scene {
+        let mut scene = self.decision(*step);
+        if self.noted(*step).is_none() {
+            let fields =
+                fields.iter().map(|(name, value)| format!("{name} = {}", shortened(value, LONGEST_VALUE)));
+            scene.say(say!(
+                "{node} now has {fields}.",
+                node = server,
+                fields = Vec::from_iter(fields).join(", ")
+            ));
+        }
+        let labels = fields.iter().map(|(name, value)| format!("{name} {value}"));
+        let labels = labels.filter(|label| label.chars().count() <= LONGEST_BOX).take(2);
+        let cells = Vec::from_iter(labels.map(|label| Cell { label, ..Cell::default() }));
+        scene.marks.extend((!cells.is_empty()).then_some((
+            *step,
+            *server,
+            Change::Shows(Aspect::Details, cells),
+        )));
+        scene
+    }
+
+    /// Adds the conclusion, after the faults that have struck the servers of the scenes since the first of them.
+    fn add_faults(&self, outline: &mut Outline, conclusion: Scene, named: &BTreeSet<NodeId>) {
+        let scenes = || outline.scenes.iter().chain([&conclusion]);
+        let mut servers = self.servers_in(scenes());
+        servers.extend(named);
+        let first = scenes().filter_map(|scene| scene.steps.first()).min().copied();
+        let is_script = code::is_script(&*self.run);
+        // A script has no evidence, so any earlier fault of its servers may be the cause.
+        let period = first.filter(|_| !is_script).unwrap_or(self.tape.first())..=self.end;
+        let mut faults = self.outages(&servers, period.clone());
+        let routine = self.run.facts().sequences().routine;
+        let origins = BTreeSet::from_iter(conclusion.steps.iter().map(|step| self.tape.event(*step).origin));
+        let matters = |it: &Flight| match is_script {
+            true => {
+                !routine.contains(&it.kind) && (servers.contains(&it.from()) || servers.contains(&it.to()))
+            }
+            false => origins.contains(&it.origin) && conclusion.steps.contains(&it.sent),
+        };
+        let mut lost =
+            self.tape.find(period.clone(), |it| it.is_blocked() && it.is_between_servers() && matters(it));
+        let is_drawn = |index| scenes().any(|scene| scene.messages.contains(&index));
+        for _ in 0..1 + usize::from(is_script) {
+            let Some(first) = lost.first().map(|index| self.tape.messages[*index]) else { break };
+            let fan = lost
+                .iter()
+                .copied()
+                .filter(|it| self.tape.messages[*it].sent == first.sent && !is_drawn(*it));
+            faults.extend(self.missing(&Vec::from_iter(fan), period.clone(), None));
+            lost.retain(|index| self.tape.messages[*index].kind != first.kind);
+        }
+        faults.extend(self.interventions(|what| matches!(what, Intervention::Order(..))));
+        outline.scenes.append(&mut faults);
+        let is_partial = outline.is_partial;
+        self.conclude(outline, conclusion);
+        outline.is_partial |= is_partial && is_script;
+    }
+}
+
+/// Logs grow at the end, so that is kept.
+fn shortened(value: &str, most: usize) -> String {
+    match value.char_indices().rev().nth(most) {
+        Some((at, _)) => ["…", value[at..].split_once(", ").map_or(&value[at..], |(_, rest)| rest)].concat(),
+        None => value.to_owned(),
+    }
+}

@@ -1,0 +1,382 @@
+//! A single request: its way to an answer, or how far it has come.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use netsplit_sim::describe::shown_key;
+use netsplit_sim::history::{Function, OpRow, Outcome};
+use netsplit_sim::id::{Link, NodeId, Step};
+use netsplit_sim::intervention::Intervention;
+use netsplit_sim::run::{Status, Stopped};
+use netsplit_words::say;
+
+use super::Unexplained;
+use super::case::{Case, listed};
+use super::proof::Reach;
+use super::scene::{Outline, Scene};
+use super::tape::{Flight, MessageIndex};
+use crate::diagram::answers;
+use crate::format;
+use crate::stage::stale_reads::missed_write;
+use crate::text::intervention_text;
+
+/// The most arrows of a round that has failed.
+const MOST_OF_ROUND: usize = 10;
+/// What has become of an unanswered write is followed for so many steps.
+const AFTERMATH: u64 = 50_000;
+
+/// A request that has been answered.
+pub(super) struct Served {
+    /// Its messages, without a sentence.
+    pub(super) scene: Scene,
+    /// The server that has answered, and the step in which it did.
+    pub(super) server: NodeId,
+    pub(super) answered: Step,
+    /// How that server has come by the answer.
+    pub(super) how: String,
+}
+
+impl Case {
+    pub(super) async fn request(&mut self, row: &OpRow) -> Result<Outline, Unexplained> {
+        if let Some(missed) = missed_write(&*self.run, row).cloned() {
+            return self.stale_read(row, &missed).await;
+        }
+        let ended = row.returned_by(self.end).map(|(moment, _)| moment.step);
+        let is_served = self.has_succeeded(row);
+        let last =
+            ended.map_or(self.end, |end| Step(end.0 + if is_served { 0 } else { AFTERMATH }).min(self.end));
+        let now = self.run.now();
+        self.record_around(&[row], last).await?;
+        let mut outline = match self.served(row).filter(|_| is_served) {
+            Some(served) => self.success(row, served),
+            None => {
+                let waited = ended.map_or(now, |end| self.tape.event(end).time).since(row.invoked.time);
+                self.failure(row, &format::elapsed(waited)).await?
+            }
+        };
+        outline.key = Some(row.operation.key);
+        Ok(outline)
+    }
+
+    pub(super) fn has_succeeded(&self, row: &OpRow) -> bool {
+        row.returned_by(self.end).is_some_and(|(_, outcome)| !outcome.is_failure(row.operation.function))
+    }
+
+    /// `None` unless a message has ended the request.
+    pub(super) fn served(&self, row: &OpRow) -> Option<Served> {
+        let (end, _) = row.returned_by(self.end)?;
+        let answer = self.tape.messages[self.tape.event(end.step).handles?];
+        let mut scene = Scene { requests: vec![row.clone()], ..Scene::at(end.step) };
+        self.prove(&mut scene, end.step, Reach::of_request(row.invoked.step));
+        if scene.all_messages().all(|index| self.tape.messages[index].from() != row.client) {
+            let arrived = self.attempts(row).into_iter().filter_map(|index| {
+                let attempt = &self.tape.messages[index];
+                Some((attempt.to() == answer.from(), attempt.handled_by(answer.sent)?, index))
+            });
+            scene.messages.extend(arrived.max().map(|(.., index)| index));
+        }
+        let how = self.how_answered(row, &scene, answer.from());
+        Some(Served { scene, server: answer.from(), answered: answer.sent, how })
+    }
+
+    fn how_answered(&self, row: &OpRow, scene: &Scene, server: NodeId) -> String {
+        let senders =
+            |all: &[MessageIndex]| Vec::from_iter(all.iter().map(|it| self.tape.messages[*it].from()));
+        if let Some(replies) = scene.rounds.iter().find(|round| round.node == row.client) {
+            return say!("{servers} send their replies.", servers = listed(senders(&replies.answers)));
+        }
+        let last_arrival =
+            |all: &[MessageIndex]| all.iter().map(|it| self.tape.messages[*it].handled_by(self.end)).max();
+        let Some(round) = scene.rounds.iter().max_by_key(|it| (it.answers.len(), last_arrival(&it.answers)))
+        else {
+            let others =
+                Vec::from_iter(self.servers_in([scene]).into_iter().filter(|other| *other != server));
+            return match (others.is_empty(), row.operation.is_read()) {
+                (true, true) => say!("{server} answers from its own copy.", server),
+                (true, false) => say!("{server} answers without waiting for another server.", server),
+                (false, _) => say!(
+                    "{server} answers after it has heard from {others}.",
+                    server,
+                    others = listed(others)
+                ),
+            };
+        };
+        let (node, others, count) = (round.node, listed(senders(&round.answers)), round.answers.len());
+        // Only some servers of a leaderless store hold a key, and its coordinator need not be among them.
+        if self.run.facts().has_leaders() && !self.run.facts().has_cluster_leader() {
+            return say!("{node} waits only for {others}, and then answers.", node, others);
+        }
+        let (count, all) = (count + 1, self.run.topology().servers);
+        say!(
+            "{node} waits for {others}. With itself, that is {count} of {all} servers.",
+            node,
+            others,
+            count,
+            all
+        )
+    }
+
+    /// The messages that a client has sent for a request.
+    fn attempts(&self, row: &OpRow) -> Vec<MessageIndex> {
+        self.own_messages(row, self.end_of(row), |flight| flight.from() == row.client)
+    }
+
+    fn end_of(&self, row: &OpRow) -> Step {
+        row.returned_by(self.end).map_or(self.end, |(moment, _)| moment.step)
+    }
+
+    /// The messages that a request has set off up to a step, and that pass a test.
+    pub(super) fn own_messages(
+        &self,
+        row: &OpRow,
+        by: Step,
+        test: impl Fn(&Flight) -> bool,
+    ) -> Vec<MessageIndex> {
+        self.tape.find(row.invoked.step..=by, |flight| flight.origin == row.invoked.step && test(flight))
+    }
+
+    /// `c1 writes B.`
+    pub(super) fn asks(&self, row: &OpRow) -> String {
+        let (client, operation) = (row.client, &row.operation);
+        match operation.function {
+            Function::Read if answers::has_one_key(&*self.run) => say!("{client} reads.", client),
+            Function::Read => say!("{client} reads {key}.", client, key = shown_key(operation.key)),
+            Function::Write if !operation.is_delete() => {
+                say!("{client} writes {value}.", client, value = self.value(row))
+            }
+            _ => say!("{client} requests {what}.", client, what = intervention_text::asked(operation)),
+        }
+    }
+
+    /// What a write carries: `B`, or `y=4`.
+    pub(super) fn value(&self, row: &OpRow) -> String {
+        answers::label(&*self.run, &row.operation)
+    }
+
+    /// What a read has returned.
+    pub(super) fn result(&self, row: &OpRow) -> String {
+        answers::answer_by(&*self.run, row, self.end)
+    }
+
+    fn gets(&self, row: &OpRow) -> String {
+        say!("{client} gets {answer}.", client = row.client, answer = self.result(row))
+    }
+
+    /// A whole request in one scene, as one of several.
+    pub(super) fn in_brief(&self, row: &OpRow) -> Scene {
+        if let Some(Served { mut scene, how, .. }) = self.served(row).filter(|_| self.has_succeeded(row)) {
+            scene.sentences = vec![self.asks(row), how];
+            scene.sentences.extend(row.operation.is_read().then(|| self.gets(row)));
+            return scene;
+        }
+        let (mut scene, _) = self.asking(row);
+        scene.messages.extend(self.failed_round(row));
+        scene.say(match row.returned_by(self.end) {
+            Some((_, Outcome::Fail)) => say!("It is told that this has failed.").to_owned(),
+            _ => say!("It has no answer, so this may or may not have taken effect.").to_owned(),
+        });
+        scene
+    }
+
+    /// The scene in which a request reaches the server that works on it, and that server.
+    fn asking(&self, row: &OpRow) -> (Scene, Option<NodeId>) {
+        let mut scene = Scene { requests: vec![row.clone()], ..Scene::at(row.invoked.step) };
+        scene.say(self.asks(row));
+        let end = self.end_of(row);
+        let mut arrived = self.attempts(row);
+        arrived.retain(|index| self.tape.messages[*index].handled_by(end).is_some());
+        let workers = self.own_messages(row, end, Flight::is_between_servers);
+        let worker = workers.first().map(|index| self.tape.messages[*index].from());
+        let attempt =
+            arrived.iter().find(|it| Some(self.tape.messages[**it].to()) == worker).or(arrived.last());
+        scene.messages.extend(attempt);
+        (scene, attempt.map(|index| self.tape.messages[*index].to()))
+    }
+
+    /// The first message of each kind that a request has set off on each link between servers.
+    fn failed_round(&self, row: &OpRow) -> Vec<MessageIndex> {
+        let mut seen = BTreeSet::new();
+        let mut all = self.own_messages(row, self.end_of(row), Flight::is_between_servers);
+        all.retain(|index| {
+            seen.insert((self.tape.messages[*index].id.link, self.tape.messages[*index].kind))
+        });
+        all.truncate(MOST_OF_ROUND);
+        all
+    }
+
+    /// The attempts of a client that were lost on their way.
+    fn lost_attempts(&self, row: &OpRow) -> Option<Scene> {
+        let mut lost = self.attempts(row);
+        lost.retain(|index| self.tape.messages[*index].is_blocked());
+        lost.truncate(2);
+        self.missing(&lost, row.invoked.step..=self.end_of(row), Some(say!("the request")))
+    }
+
+    fn success(&self, row: &OpRow, Served { mut scene, server, answered, how }: Served) -> Outline {
+        let mut asking =
+            Scene { requests: std::mem::take(&mut scene.requests), ..Scene::at(row.invoked.step) };
+        asking.say(self.asks(row));
+        let attempt = scene.messages.iter().copied().find(|it| self.tape.messages[*it].from() == row.client);
+        let election = self.leads_since(server, answered).filter(|elected| *elected > row.invoked.step);
+        let mut delays =
+            Vec::from_iter(self.lost_attempts(row).into_iter().chain(election.map(|it| self.election(it))));
+        let (client, took) =
+            (row.client, format::elapsed(self.tape.event(scene.at).time.since(row.invoked.time)));
+        let title = if delays.is_empty() {
+            asking.messages.extend(attempt.and_then(|attempt| scene.messages.take(&attempt)));
+            say!("How {client} got its answer", client)
+        } else {
+            say!("Why {client} waited {took}", client, took)
+        };
+        scene.sentences = vec![how, self.gets(row)];
+        delays.insert(0, asking);
+        delays.push(scene);
+        Outline { title, scenes: delays, went_well: true, ..Outline::default() }
+    }
+
+    async fn failure(&mut self, row: &OpRow, waited: &str) -> Result<Outline, Stopped> {
+        let (client, end) = (row.client, self.end_of(row));
+        let (asking, worker) = self.asking(row);
+        let mut scenes = vec![asking];
+        let obstacle = match worker {
+            Some(worker) => self.obstacle(row, worker).await?,
+            None => None,
+        };
+        let obstacle = obstacle.or_else(|| self.lost_attempts(row));
+        // What has only made a request slow need not be what has made it fail.
+        let is_partial = obstacle.is_none() && row.returned_by(self.end).is_some();
+        scenes.extend(obstacle.map_or_else(|| self.slowness(row), |obstacle| vec![obstacle]));
+        let mut ending = Scene::at(end);
+        let answer = self.tape.event(end).handles.filter(|_| row.returned_by(self.end).is_some());
+        if let Some(answer) = answer {
+            ending.messages.insert(answer);
+            ending.sentences.extend(self.noted(self.tape.messages[answer].decided));
+        }
+        let (mut title, result) = match row.returned_by(self.end) {
+            None => (
+                say!("Why {client} is still waiting", client),
+                say!("{client} has had no answer for {waited}.", client, waited),
+            ),
+            Some((_, Outcome::Fail)) => {
+                (say!("Why {client} was refused", client), say!("{client} is refused.", client))
+            }
+            Some(_) => (
+                say!("Why {client} got no answer", client),
+                say!("{client} gives up after {waited}.", client, waited),
+            ),
+        };
+        ending.say(result);
+        scenes.push(ending);
+        if let Some(discarding) = self.discarding(row).await? {
+            title = say!("Why {value} was discarded", value = self.value(row));
+            scenes.extend(discarding);
+        }
+        Ok(Outline { title, scenes, is_partial, ..Outline::default() })
+    }
+
+    /// What has kept a server from serving a request: the messages that it has lost, and whom it can still reach.
+    async fn obstacle(&mut self, row: &OpRow, worker: NodeId) -> Result<Option<Scene>, Stopped> {
+        let (round, end) = (self.failed_round(row), self.end_of(row));
+        let mut lost =
+            Vec::from_iter(round.iter().copied().filter(|it| self.tape.messages[*it].is_blocked()));
+        if lost.is_empty() {
+            lost = self.last_losses(worker, end);
+        }
+        let first =
+            lost.iter().map(|it| self.tape.messages[*it].sent).min().unwrap_or(end).min(row.invoked.step);
+        let mut scene = self.missing(&lost, first..=end, None).unwrap_or_else(|| Scene::at(row.invoked.step));
+        scene.messages.extend(round);
+        scene.at = scene.at.max(row.invoked.step);
+        let stopped = self.outages(&BTreeSet::from([worker]), row.invoked.step..=end).pop();
+        let server = lost.first().map_or(worker, |index| self.tape.messages[*index].from());
+        match stopped {
+            Some(stopped) => scene.append(stopped),
+            None => scene.sentences.extend(self.reach_of(server, end).await?),
+        }
+        Ok(Some(scene).filter(|scene| !scene.sentences.is_empty()))
+    }
+
+    /// The slow disks and links, and the last message of a request that had not been handled when it ended.
+    fn slowness(&self, row: &OpRow) -> Vec<Scene> {
+        let end = self.end_of(row);
+        let mut scenes = self.interventions(|what| {
+            matches!(
+                what,
+                Intervention::SetDisk(..) | Intervention::SetLink(..) | Intervention::ChangeLinks(_)
+            )
+        });
+        scenes.retain(|scene| scene.at <= end);
+        let mut open =
+            self.own_messages(row, Step(end.0.saturating_sub(1)), |it| it.hindrance(end).is_some());
+        let last = open.last().map(|index| self.tape.messages[*index].sent);
+        open.retain(|index| Some(self.tape.messages[*index].sent) == last);
+        scenes.extend(self.missing(&open, row.invoked.step..=end, None));
+        scenes
+    }
+
+    /// For each server, the last message to it that a server has sent by a step, if that was lost.
+    fn last_losses(&self, server: NodeId, by: Step) -> Vec<MessageIndex> {
+        let is_decided = |it: &Flight| it.is_blocked() || it.handled_by(by).is_some();
+        let sent = self
+            .tape
+            .find(self.tape.first()..=by, |it| it.from() == server && !it.to().is_client() && is_decided(it));
+        let last = BTreeMap::from_iter(sent.into_iter().map(|index| (self.tape.messages[index].to(), index)));
+        last.into_values().filter(|index| self.tape.messages[*index].is_blocked()).collect()
+    }
+
+    /// Whom a server can reach after a step, unless that is everybody, and what they can do together.
+    async fn reach_of(&mut self, server: NodeId, step: Step) -> Result<Option<String>, Stopped> {
+        self.go(step).await?;
+        let run = &*self.run;
+        let is_apart = |other| run.is_cut(Link::new(server, other)) || run.is_cut(Link::new(other, server));
+        let reached =
+            run.topology().servers().filter(|other| run.status(*other) == Status::Up && !is_apart(*other));
+        let mut side = BTreeSet::from_iter(reached);
+        if side.len() == usize::from(run.topology().servers) {
+            return Ok(None);
+        }
+        let facts = run.state_facts().side(&side);
+        let ability = facts.text();
+        side.remove(&server);
+        Ok(match side.len() {
+            0 => Some(say!("{server} can reach no other server ({ability}).", server, ability)),
+            _ if facts.able => None,
+            _ => Some(say!(
+                "{server} can reach only {others} ({ability}).",
+                server,
+                others = listed(side),
+                ability
+            )),
+        })
+    }
+
+    /// If every log that had an unanswered write has dropped it: the election of the next leader, and the first loss.
+    async fn discarding(&mut self, write: &OpRow) -> Result<Option<Vec<Scene>>, Stopped> {
+        if write.operation.is_read() || self.run.facts().log().is_none() {
+            return Ok(None);
+        }
+        let copies = self.copies(write).await?;
+        let destroyed =
+            Option::<Vec<_>>::from_iter(copies.iter().map(|copy| Some((copy.server, copy.destroyed?))));
+        let Some(&(server, step)) = destroyed.as_ref().and_then(|all| all.first()) else { return Ok(None) };
+        let sender = self.tape.event(step).handles.map(|index| self.tape.messages[index]);
+        let elected = sender.and_then(|message| self.leads_since(message.from(), message.sent));
+        let mut scenes = Vec::from_iter(elected.filter(|it| *it >= self.tape.first()).map(|elected| {
+            let mut scene = Scene::at(elected);
+            self.prove(&mut scene, elected, Reach::DECISION);
+            scene.sentences.extend(self.noted(elected));
+            scene
+        }));
+        let value = self.value(write);
+        let mut end = self.destruction(server, step, &value);
+        let mut heals = self.interventions(|what| matches!(what, Intervention::RemoveWall(_)));
+        heals.retain(|heal| (write.invoked.step..step).contains(&heal.at));
+        end.sentences.splice(..0, heals.pop().into_iter().flat_map(|heal| heal.sentences));
+        end.sentences.pop();
+        if self.leads_since(server, copies[0].stored).is_some() && self.leads_since(server, step).is_none() {
+            end.say(say!("{server} is no longer the leader.", server));
+        }
+        end.say(say!("{value} was never committed, so {server} discards it.", value, server));
+        scenes.push(end);
+        Ok(Some(scenes))
+    }
+}

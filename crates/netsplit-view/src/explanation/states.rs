@@ -1,0 +1,151 @@
+//! The second replay. A message can be read only while it is in flight, and a server only as it is at the cursor.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use netsplit_scenarios::edit::code;
+use netsplit_sim::event::{Fate, Sent};
+use netsplit_sim::history::OpRow;
+use netsplit_sim::id::{MessageId, NodeId, Step};
+use netsplit_sim::run::{Status, Stopped};
+use netsplit_sim::time::SimTime;
+use netsplit_words::say;
+
+use super::case::Case;
+use super::tape::MessageIndex;
+use crate::diagram::servers::{self, Detail, Shown};
+use crate::diagram::story::{Aspect, Cell, Change};
+use crate::diagram::{answers, wording};
+use crate::stage::held_values::ValueColours;
+
+/// The most characters of a script's message that an arrow quotes.
+const LONGEST_QUOTE: usize = 34;
+
+/// What the second replay is to read.
+pub(super) struct Wanted<'a> {
+    /// The step whose states stand for all that has gone before.
+    pub(super) start: Step,
+    pub(super) servers: &'a [NodeId],
+    pub(super) messages: &'a BTreeSet<MessageIndex>,
+    /// The steps after which a server is shown.
+    pub(super) steps: &'a BTreeSet<(Step, NodeId)>,
+    pub(super) requests: &'a [OpRow],
+    pub(super) key: Option<u32>,
+}
+
+#[derive(Default)]
+pub(super) struct States {
+    pub(super) at_start: Vec<(NodeId, Change)>,
+    pub(super) boxes: Vec<(Step, NodeId, Change)>,
+    pub(super) labels: BTreeMap<MessageIndex, String>,
+}
+
+/// What a lane has shown so far.
+struct Lane {
+    shown: Shown,
+    value: Option<Change>,
+    last_write: Option<Cell>,
+}
+
+impl Lane {
+    /// Reduces a log to its last write, since a request concerns no other entry. Returns whether the box says anything.
+    fn keeps_only_news(&mut self, change: &mut Change) -> bool {
+        let Change::Shows(Aspect::Log, cells) = change else { return true };
+        let is_write = |cell: &&Cell| {
+            !cell.label.starts_with('#') && ![say!("no-op"), say!("read")].contains(&&*cell.label)
+        };
+        *cells = Vec::from_iter(cells.iter().rfind(is_write).or(cells.last()).cloned());
+        let is_new = self.last_write.as_ref().map(|it| &it.label) != cells.first().map(|it| &it.label);
+        self.last_write = cells.first().cloned();
+        is_new
+    }
+}
+
+impl Case {
+    pub(super) async fn states(&mut self, wanted: Wanted<'_>) -> Result<States, Stopped> {
+        self.go(self.end).await?;
+        let colours = ValueColours::of_run(&*self.run);
+        let mut states = States::default();
+        let of_requests =
+            wanted.messages.iter().filter_map(|it| Some((*it, self.label_of_request(*it, wanted.requests)?)));
+        states.labels = of_requests.collect();
+        self.go(wanted.start).await?;
+        let mut lanes = BTreeMap::new();
+        for &server in wanted.servers {
+            let mut lane =
+                Lane { shown: Shown::before_excerpt(&*self.run, server), value: None, last_write: None };
+            let boxes = self.boxes(server, &mut lane, wanted.key, &colours);
+            states.at_start.extend(boxes.into_iter().map(|change| (server, change)));
+            lanes.insert(server, lane);
+        }
+        let sendings = wanted.messages.iter().map(|index| self.tape.messages[*index].sent);
+        for step in BTreeSet::from_iter(sendings.chain(wanted.steps.iter().map(|(step, _)| *step))) {
+            self.go(step).await?;
+            for index in wanted.messages.iter().filter(|index| self.tape.messages[**index].sent == step) {
+                states.labels.entry(*index).or_insert_with(|| self.label(*index));
+            }
+            for (server, lane) in
+                lanes.iter_mut().filter(|(server, _)| wanted.steps.contains(&(step, **server)))
+            {
+                let boxes = self.boxes(*server, lane, wanted.key, &colours);
+                states.boxes.extend(boxes.into_iter().map(|change| (step, *server, change)));
+            }
+        }
+        Ok(states)
+    }
+
+    fn boxes(
+        &self,
+        server: NodeId,
+        lane: &mut Lane,
+        key: Option<u32>,
+        colours: &ValueColours,
+    ) -> Vec<Change> {
+        let run = &*self.run;
+        if run.status(server) == Status::Crashed {
+            return Vec::new();
+        }
+        let mut changes = lane.shown.update(run, server, colours, Detail::End);
+        changes.retain(|change| match change {
+            Change::Shows(Aspect::Values, _) => key.is_none(),
+            Change::Shows(Aspect::Commit, _) => self.leads_since(server, run.step()).is_some(),
+            Change::Shows(Aspect::Details, _) => !code::is_script(run),
+            Change::Shows(..) => true,
+            _ => false,
+        });
+        if key.is_some() {
+            changes.retain_mut(|change| lane.keeps_only_news(change));
+        }
+        let value =
+            key.filter(|_| run.facts().shows_replicas()).map(|key| servers::value(run, server, key, colours));
+        if value != lane.value {
+            changes.extend(value.clone());
+            lane.value = value;
+        }
+        changes
+    }
+
+    /// The label of a request, or of the answer that has ended it.
+    fn label_of_request(&self, index: MessageIndex, drawn: &[OpRow]) -> Option<String> {
+        let flight = &self.tape.messages[index];
+        if flight.from().is_client() {
+            let row = crate::history::served::row(&*self.run, flight.origin)
+                .filter(|it| it.client == flight.from())?;
+            return Some(answers::request(&*self.run, &row.operation));
+        }
+        let arrived = flight.handled_by(self.end)?;
+        let row =
+            drawn.iter().find(|row| row.returned_by(self.end).is_some_and(|(end, _)| end.step == arrived))?;
+        Some(wording::answer(&*self.run, row))
+    }
+
+    /// The label of a message that the step at the cursor has sent.
+    fn label(&self, index: MessageIndex) -> String {
+        let flight = &self.tape.messages[index];
+        let id = MessageId { copy: 0, ..flight.id };
+        let quote = self.run.message(id).filter(|_| code::is_script(&*self.run)).map(|message| message.title);
+        let sent = Sent { id, kind: flight.kind, deliver_at: SimTime::ZERO, fate: Fate::Deliver };
+        quote
+            .filter(|quote| quote.chars().count() <= LONGEST_QUOTE)
+            .unwrap_or_else(|| wording::label(&*self.run, &sent))
+    }
+}

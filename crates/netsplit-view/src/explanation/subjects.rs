@@ -1,0 +1,63 @@
+//! What there is to explain about a verdict, and about a whole run.
+
+use netsplit_scenarios::document::Scenario;
+use netsplit_scenarios::registry::judge;
+use netsplit_scenarios::subject::Subject;
+use netsplit_sim::availability::{Availability, Outage};
+use netsplit_sim::history::OpRow;
+use netsplit_sim::run::Run;
+use netsplit_sim::telemetry::Group;
+
+use crate::finding::{Finding, Status};
+use crate::summary::Summary;
+
+/// The subject of a red verdict. A service map has its traces instead, and a sequence its own diagram.
+pub fn subject_of(run: &dyn Run, scenario: &Scenario, verdict: &Finding) -> Option<Subject> {
+    if verdict.status != Status::Failed || run.map().is_some() {
+        return None;
+    }
+    if run.about().properties.iter().any(|property| property.name == verdict.name) {
+        return Some(Subject::Property(verdict.name.to_owned()));
+    }
+    Some(match judge::shown_claim(scenario).filter(|claim| claim.name() == verdict.name) {
+        Some(claim) => Subject::Inconsistency(claim),
+        None if verdict.name == "lost-writes" => Subject::LostWrite,
+        None => Subject::Outage,
+    })
+}
+
+/// The first violated property or inconsistent operation, or else a lost write, or else the longest outage.
+pub fn usual_subject(run: &dyn Run, scenario: &Scenario, summary: &Summary) -> Option<Subject> {
+    let failed = summary.correctness.findings.iter().filter(|finding| finding.status == Status::Failed);
+    if let Some(first) = failed.min_by_key(|finding| (finding.moment.is_none(), finding.moment)) {
+        return subject_of(run, scenario, first);
+    }
+    let availability = Availability::of(run);
+    let (group, outage) = availability.longest().filter(|_| run.map().is_none())?;
+    Some(Subject::Request(request_in(run, group, outage)?.invoked.step))
+}
+
+/// The request that stands for the outage that lasts, or else for the longest, or else the last that has failed.
+pub(super) fn request_of_outage(run: &dyn Run) -> Option<&OpRow> {
+    let availability = Availability::of(run);
+    let open = availability.worst().and_then(|stream| Some((stream.group, stream.open.as_ref()?)));
+    let of_outage =
+        open.or_else(|| availability.longest()).and_then(|(group, it)| request_in(run, group, it));
+    of_outage
+        .or_else(|| run.history().iter().rfind(|row| has_failed(run, row)))
+        .or_else(|| run.history().iter().rfind(|row| row.returned_by(run.step()).is_none()))
+}
+
+/// The first request of an outage that has failed, or else its first.
+fn request_in<'run>(run: &'run dyn Run, group: Group, outage: &Outage) -> Option<&'run OpRow> {
+    let rows = run.history();
+    let mut own = rows[rows.partition_point(|row| row.invoked.time < outage.from)..]
+        .iter()
+        .take_while(|row| row.invoked.time <= outage.to)
+        .filter(|row| (row.client, row.operation.is_read()) == (group.client, group.is_read));
+    own.clone().find(|row| has_failed(run, row)).or_else(|| own.next())
+}
+
+fn has_failed(run: &dyn Run, row: &OpRow) -> bool {
+    row.returned_by(run.step()).is_some_and(|(_, outcome)| outcome.is_failure(row.operation.function))
+}
