@@ -213,6 +213,7 @@ parts! {
         space_time_tools: fn(&AppHandle) -> Html = spacetime::tools,
         history: Panel = panel::history,
         change_history: fn(&mut Model, HistoryViewChange) -> Effects = Model::change_history,
+        explanation: Panel = panel::explanation::panel,
         traces: Panel = crate::panel::trace::panel,
         graph_details: Panel = crate::panel::trace::inspector::details,
         metrics: Panel = panel::metrics,

@@ -46,13 +46,17 @@ async fn one_comparison_changed_by_keys_makes_two_leaders_behind_a_wall_and_the_
         page.until("it runs", "all('.code-mistake').every((said) => !tidy(said.textContent))").await;
         page.until("the lower numbers lead", &format!("{} && {}", leads("n1"), leads("n3"))).await;
 
-        // The proof of the verdict leads to the moment of the violation.
+        // The explanation of the verdict leads to the moment of the violation.
         page.click("all('.outcome').find((verdict) => /[Tt]wo leaders” violated/.test(verdict.textContent))")
             .await;
-        page.click("document.querySelector('.proof:popover-open button')").await;
+        page.until("it is explained", "all('.explanation button').length").await;
+        page.script("all('.explanation button').at(-1).scrollIntoView({ block: 'center' });").await;
+        page.click("all('.explanation button').at(-1)").await;
         page.until("the moment is there", "moment().time_ns < 5600000000").await;
-        let (there, text) = (page.moment().await, page.look(&format!("{EDITOR}.value")).await);
-        let link = page.copy_link().await;
+        let (there, link) = (page.moment().await, page.copy_link().await);
+        page.click("button(/^Close the explanation$/)").await;
+        page.until("the code is back", &format!("{EDITOR}?.value")).await;
+        let text = page.look(&format!("{EDITOR}.value")).await;
 
         let elsewhere = story.fresh().await;
         elsewhere.follow(&link).await;

@@ -7,7 +7,7 @@ use crate::sharing::command_line::digest_in_the_terminal;
 
 const ELECTION: &str = include_str!("forgetful_election.rhai");
 const EDITOR: &str = "document.querySelector('script-editor')";
-const LAST_LINE: &str = "all('.story button').at(-1)";
+const LAST_LINE: &str = "all('.story li button').at(-1)";
 
 /// Replaces all the code in the editor.
 async fn paste(page: &Page, text: &str) {
@@ -31,8 +31,11 @@ async fn a_pasted_election_fails_by_itself_is_shared_and_holds_once_it_is_fixed(
         page.until("nothing is searched before an edit", "button(/^Test it with faults$/)").await;
         paste(&page, ELECTION).await;
         page.click("button(/^The search found a failing run: show me$/)").await;
-        page.until("the story ends in the failure", &format!("/is violated/.test({LAST_LINE}?.textContent)"))
-            .await;
+        page.until(
+            "the story ends in the failure",
+            &format!("/is violated/.test(all('.story h3')[0]?.textContent)"),
+        )
+        .await;
         page.until(
             "so does the run",
             "document.querySelector('.stage-verdicts .correctness > [data-status=failed]')",

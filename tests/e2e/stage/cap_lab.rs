@@ -40,6 +40,27 @@ async fn a_wall_silences_the_minority_of_the_consistent_design_and_no_answer_is_
 }
 
 #[tokio::test]
+async fn a_red_verdict_explains_itself_and_closing_returns_to_the_run() {
+    tell("explanation", async |story| {
+        let page = story.open("#scenario=raft/stale-local-read&t=3000000").await;
+        page.until("the verdict is red", "all('.outcome[data-why]').length").await;
+        let before = page.moment().await;
+        page.click("all('.outcome[data-why]')[0]").await;
+        let conclusion = "all('.explanation button').at(-1)?.textContent";
+        page.until("the read is explained", &format!("/the read is stale/.test({conclusion})")).await;
+        page.until("the title has the focus", "document.activeElement.textContent === 'Why c1 read A'").await;
+        page.picture("explanation").await;
+        page.click("all('.explanation button')[0]").await;
+        page.until("the election is shown", &format!("moment().step < {}", before.step)).await;
+        page.click("button(/^Close the explanation$/)").await;
+        page.until_step(before.step).await;
+        page.click("all('.client-last')[0]").await;
+        page.until("a result is explained too", "all('.explanation button').length").await;
+    })
+    .await;
+}
+
+#[tokio::test]
 async fn the_same_wall_makes_the_available_design_answer_wrongly_and_healing_takes_nothing_back() {
     tell("cap-lab-ap", async |story| {
         let (page, raised) = parted(story, "ap").await;

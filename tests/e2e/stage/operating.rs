@@ -40,7 +40,8 @@ async fn a_dead_server_is_replaced_and_the_wrong_order_is_explained() {
         }
         page.until("nothing is served", &says(".availability .outcome", "Unavailable")).await;
         page.click("all('.availability .outcome')[0]").await;
-        page.click("button(/^Ask why$/)").await;
+        page.until("it is explained", "all('.explanation button').length").await;
+        page.script("named('.question', /membership change/).scrollIntoView({ block: 'center' });").await;
         page.click("named('.question', /membership change/)").await;
         page.until("the answer counts the new voter", &says(".answer", "2 of 4 voters")).await;
     })

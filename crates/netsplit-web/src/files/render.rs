@@ -1,10 +1,13 @@
 //! Images of the model's run: the same as `netsplit picture` produces from its link.
 
 use netsplit_scenarios::sequence::{Draft, Picture};
+use netsplit_view::explanation::{Explanation, Unexplained, usual_subject};
+use netsplit_view::format;
 use netsplit_view::picture::sequence::{SLIDE, Sheet};
 use netsplit_view::picture::strip::{self, StripOptions};
 use netsplit_view::picture::{Colours, Options, PRINT_WIDTH, Subject, Theme, What, svg};
 use netsplit_view::stage::layout::StageSize;
+use netsplit_view::summary::Summary;
 use netsplit_words::say;
 
 use crate::browser::{self, address};
@@ -23,6 +26,8 @@ pub enum Kind {
     Question,
     /// The whole sequence, as panels.
     Strip,
+    /// The explanation that is open, or else that of the first failure.
+    Why,
     /// The current moment.
     Moment(What),
 }
@@ -45,17 +50,19 @@ pub fn kinds(model: &Model) -> &'static [Kind] {
         Kind::Moment(What::History),
         Kind::Question,
     ];
-    const OF_RUN: [Kind; 4] = [
+    const OF_RUN: [Kind; 5] = [
         Kind::Moment(What::Stage),
         Kind::Moment(What::Diagram),
         Kind::Moment(What::History),
         Kind::Moment(What::Metrics),
+        Kind::Why,
     ];
     match model.sequence().map(OpenSequence::draft) {
         Some(draft) if draft.is_question() => &[Kind::Question],
         Some(draft) if draft.transcript().is_some() => &[Kind::Diagram, Kind::Question],
         Some(_) => &OF_SEQUENCE,
-        None => &OF_RUN,
+        None if model.can_explain() => &OF_RUN,
+        None => &OF_RUN[..4],
     }
 }
 
@@ -63,6 +70,7 @@ pub fn kinds(model: &Model) -> &'static [Kind] {
 pub fn usual_kind(model: &Model) -> Kind {
     match model.sequence().map(|it| (it.picture(), it.draft().picture())) {
         _ if model.sequence().is_some_and(|it| it.draft().show().is_question) => Kind::Question,
+        _ if model.ui().explaining.is_some() => Kind::Why,
         Some((Picture::Diagram, _)) => Kind::Diagram,
         Some((Picture::Logs, _) | (_, None)) => Kind::Strip,
         Some((Picture::Cluster, Some(_))) | None => Kind::Moment(What::Stage),
@@ -75,6 +83,7 @@ pub fn picture(model: &Model, kind: Kind, colours: Colours) -> Image {
         (Kind::Moment(what), _) => {
             Image { svg: colours.draw(|theme| moment(model, what, theme)), warning: None }
         }
+        (Kind::Why, _) => why(model, colours),
         (_, None) => picture(model, Kind::Moment(What::Stage), colours),
         (Kind::Question, Some(draft)) => match draft.question() {
             Ok(question) if question.picture() == Some(Picture::Logs) => strip(&question, colours),
@@ -110,11 +119,36 @@ fn diagram(draft: &Draft, room: Option<StageSize>, colours: Colours) -> Image {
     }
 }
 
+fn why(model: &Model, colours: Colours) -> Image {
+    let (run, record) = (model.session().run(), model.session().record());
+    let open = model.ui().explaining.as_ref().map(|it| (it.subject.clone(), it.end));
+    let usual = || Some((usual_subject(run, &record.scenario, &Summary::of(run, record))?, run.step()));
+    match open
+        .or_else(usual)
+        .map_or(Err(Unexplained::Nothing), |(subject, end)| Explanation::of(run, &subject, end))
+    {
+        Ok(it) => Image { svg: explanation(model, &it, colours), warning: None },
+        Err(reason) => Image {
+            svg: String::new(),
+            warning: Some(say!("{error}.", error = format::capital(&reason.to_string()))),
+        },
+    }
+}
+
+/// The file of an explanation of the model's run.
+pub(crate) fn explanation(model: &Model, explanation: &Explanation, colours: Colours) -> String {
+    let sheet = Sheet::of_explanation(explanation, PRINT_WIDTH, Some(link(model)));
+    colours.draw(|theme| sheet.svg(theme))
+}
+
+fn link(model: &Model) -> String {
+    [&address::page(), &*model.session().fragment(&model.session().position())].concat()
+}
+
 fn moment(model: &Model, what: What, theme: Theme) -> String {
     let session = model.session();
     let subject = Subject { record: session.record(), run: session.run(), layout: session.layout().clone() };
-    let link = [&address::page(), &*session.fragment(&session.position())].concat();
-    svg(&subject, what, &Options { theme, ..Options::for_documents(what, link) })
+    svg(&subject, what, &Options { theme, ..Options::for_documents(what, link(model)) })
 }
 
 /// The display name of an image type.
@@ -123,6 +157,7 @@ pub fn name(kind: Kind) -> &'static str {
         Kind::Diagram => say!("Diagram"),
         Kind::Moment(What::Diagram) => say!("Space-time diagram"),
         Kind::Question => say!("Question, without the answers"),
+        Kind::Why => say!("Explanation"),
         Kind::Slide => say!("Diagram for a slide"),
         Kind::Strip => say!("Strip of panels"),
         Kind::Moment(What::Stage) => say!("Stage"),
@@ -150,6 +185,7 @@ pub fn file_name(model: &Model, what: &str, ending: &str) -> String {
 pub const fn short(kind: Kind) -> &'static str {
     match kind {
         Kind::Diagram | Kind::Moment(What::Diagram) => "diagram",
+        Kind::Why => "why",
         Kind::Slide => "slide",
         Kind::Question => "question",
         Kind::Strip => "strip",

@@ -8,6 +8,7 @@ mod branch_list;
 pub(crate) mod code;
 mod drawer;
 pub(crate) mod events;
+pub(crate) mod explanation;
 pub mod faults;
 pub mod find;
 pub mod history;
@@ -74,6 +75,8 @@ pub struct DetailsProps {
     pub has_tabs: bool,
     /// The panel that the sheet shows without tabs, because it is the reader's task and room is short.
     pub task: Option<Panel>,
+    /// Whether an explanation is open, in the side panel or the sheet.
+    pub is_explaining: bool,
     /// The panel in the drawer; `None` if closed.
     pub drawer: Option<Panel>,
     /// The content of the side panel; `None` if closed.
@@ -157,6 +160,9 @@ fn Words(props: &WordsProps) -> Html {
 
 fn side(props: &DetailsProps) -> Html {
     let Some(shown) = props.there(props.side) else { return Html::default() };
+    if props.is_explaining {
+        return html! { <aside class="area-side panel" aria-label={Panel::Why.title()}>{ explained(props) }</aside> };
+    }
     html! {
         <aside class="area-side panel" aria-label={say!("Side panel")}>
             <div class="panel-head">
@@ -186,6 +192,9 @@ fn side_lesson(props: &DetailsProps, shown: Panel) -> Html {
 
 fn sheet(props: &DetailsProps) -> Html {
     let shown = props.there(props.sheet);
+    if props.is_explaining {
+        return html! { <section class="area-sheet panel open" aria-label={Panel::Why.title()}>{ explained(props) }</section> };
+    }
     if let Some(task) = shown.filter(|_| shown == props.task) {
         return task_sheet(props, task);
     }
@@ -214,6 +223,11 @@ fn sheet(props: &DetailsProps) -> Html {
             }
         </section>
     }
+}
+
+/// An explanation takes the place of the tabs too, because closing it leads back to them.
+fn explained(props: &DetailsProps) -> Html {
+    need(&ANALYSIS).map(|part| (part.explanation)(props)).unwrap_or_default()
 }
 
 fn task_sheet(props: &DetailsProps, task: Panel) -> Html {

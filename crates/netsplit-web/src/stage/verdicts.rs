@@ -1,12 +1,14 @@
-//! The summary of a run: a card for each verdict, which opens what the verdict rests on.
+//! The summary of a run: a card for each verdict. A red one opens its explanation, and any other what it rests on.
 
-use netsplit_view::summary::{Answer, Finding, Status, Summary};
+use netsplit_scenarios::subject::Subject;
+use netsplit_view::explanation::subject_of;
+use netsplit_view::summary::{Answer, Finding, Summary};
 use netsplit_words::say;
 use yew::prelude::{Html, html};
 
 use crate::state::model::Model;
 use crate::state::model::ui::history_view::HistoryViewChange;
-use crate::state::msg::{Msg, Panel};
+use crate::state::msg::Msg;
 use crate::state::stage_contract::{AppHandle, Side};
 
 /// Renders the verdicts as list items.
@@ -18,10 +20,11 @@ pub fn verdicts(summary: &Summary, app: &AppHandle, side: Side) -> Html {
             side,
             is_availability: question == "availability",
         };
-        let is_outage = proof.is_availability && answer.verdict.status == Status::Failed;
-        let why = is_outage.then(|| proof.why()).flatten();
+        if let Some(explain) = app.read(|model| explanation_of(model, side, &answer.verdict)) {
+            return html! { <li key={question} class={question}>{ proof.why_button(&answer.verdict, explain) }</li> };
+        }
         // Safari does not focus a clicked button, and without popovers the focus opens the proof.
-        html! { <li key={question} class={question} tabindex="-1">{ proof.button(&answer.verdict) }{ proof.popover(answer, why) }</li> }
+        html! { <li key={question} class={question} tabindex="-1">{ proof.button(&answer.verdict) }{ proof.popover(answer) }</li> }
     };
     let items = [
         Some(card("correctness", &summary.correctness)),
@@ -29,6 +32,16 @@ pub fn verdicts(summary: &Summary, app: &AppHandle, side: Side) -> Html {
         summary.caveats.as_ref().map(|answer| card("caveats", answer)),
     ];
     items.into_iter().flatten().filter(|_| !app.read(Model::hides_run)).collect()
+}
+
+fn explanation_of(model: &Model, side: Side, verdict: &Finding) -> Option<Subject> {
+    let session = model.sides().side(side);
+    subject_of(session.run(), session.scenario(), verdict).filter(|_| model.can_explain())
+}
+
+/// What a verdict rests on, outside a popover.
+pub(crate) fn findings(answer: &Answer, app: &AppHandle, side: Side, is_availability: bool) -> Html {
+    Proof { id: String::new(), app, side, is_availability }.rows(answer)
 }
 
 /// The popover of one verdict. The browser opens and closes it, and keeps it above the stage and inside the window.
@@ -49,24 +62,31 @@ impl Proof<'_> {
         }
     }
 
-    fn popover(&self, Answer { verdict, findings, .. }: &Answer, why: Option<Html>) -> Html {
-        let is_listed =
-            findings.iter().any(|it| it.name == verdict.name && it.explanation == verdict.explanation);
-        let rows = (!is_listed).then_some(verdict).into_iter().chain(findings);
+    fn why_button(&self, verdict: &Finding, subject: Subject) -> Html {
+        let (app, side) = (self.app.clone(), self.side);
+        let onclick = move |_| {
+            app.send(Msg::TakeUp(side));
+            app.send(Msg::Explain(subject.clone(), app.read(|model| model.sides().side(side).run().step())));
+        };
         html! {
-            <div class="proof" id={self.id.clone()} popover="auto" role="group" tabindex="0" aria-label={verdict.title.clone()}>
-                { for rows.map(|finding| self.row(finding)) }
-                { why }
+            <button type="button" class="outcome" data-status={verdict.status.name()} data-why={say!("Why?")} {onclick}>
+                { words(verdict) }
+            </button>
+        }
+    }
+
+    fn popover(&self, answer: &Answer) -> Html {
+        html! {
+            <div class="proof" id={self.id.clone()} popover="auto" role="group" tabindex="0" aria-label={answer.verdict.title.clone()}>
+                { self.rows(answer) }
             </div>
         }
     }
 
-    /// Leads to the questions about the run, unless they are open or not offered.
-    fn why(&self) -> Option<Html> {
-        let can_open = self
-            .app
-            .read(|model| model.shown_panels().has(Panel::Why) && model.ui().side != Some(Panel::Why));
-        can_open.then(|| html! { <div>{ self.link(say!("Ask why"), Msg::Panel(Panel::Why)) }</div> })
+    fn rows(&self, Answer { verdict, findings, .. }: &Answer) -> Html {
+        let is_listed =
+            findings.iter().any(|it| it.name == verdict.name && it.explanation == verdict.explanation);
+        (!is_listed).then_some(verdict).into_iter().chain(findings).map(|finding| self.row(finding)).collect()
     }
 
     fn link(&self, label: &str, msg: Msg) -> Html {

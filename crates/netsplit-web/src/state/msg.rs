@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use netsplit_scenarios::document::Speed;
 use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::subject::Subject;
 use netsplit_sim::describe::{ParamValue, Target};
 use netsplit_sim::id::{NodeId, Step, WallId};
 use netsplit_sim::intervention::Intervention;
@@ -188,6 +189,12 @@ pub enum Msg {
     Still(bool),
     /// Light, dark, or same as the system.
     Theme(Theme),
+    /// Explains what has happened up to this step.
+    Explain(Subject, Step),
+    /// Explains the result that stands beside this client.
+    ExplainResult(NodeId),
+    /// Closes the explanation, and returns to where the visitor was.
+    CloseExplanation,
     /// Answers a question, in its panel.
     Ask(Offer),
     /// A command for the lesson.

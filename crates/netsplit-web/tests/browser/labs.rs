@@ -123,7 +123,8 @@ async fn the_verdict_leads_to_the_first_request_of_the_outage_that_the_timeline_
     let mark = page.text_of(".track-outages");
     assert!(mark.ends_with("outages: c1"), "{mark}");
     page.click(".availability .outcome");
-    page.click(".availability .proof button");
+    page.until("it is explained", || page.text_of(".explanation-head").starts_with("Why c1")).await;
+    page.click(".findings button");
     page.until("the cursor is at the first refusal", || verdicts(&page)[1].contains("1 refused")).await;
     assert_eq!(page.text_of(".track-outages"), mark, "going back removes no outage");
 }

@@ -6,6 +6,7 @@ use netsplit_explore::find::{Options as SearchOptions, Search};
 use netsplit_scenarios::edit::code;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::Intervention;
+use netsplit_view::explanation::Explanation;
 use netsplit_web::browser::frame::Again;
 use netsplit_web::state::model::{Model, cold_start};
 use netsplit_web::state::msg::{Msg, Panel, Selection};
@@ -77,7 +78,8 @@ fn a_found_run_opens_as_a_branch_at_its_failure_and_is_what_share_gives() {
     let run = model.session().run();
     assert_eq!((run.step(), model.playback().playing()), (found.moment.step, false));
     assert_eq!(model.session().found(), Some(&found));
-    assert!(!found.story.is_empty());
+    let explanation = Explanation::of(model.session().run(), &found.failure, found.moment.step).unwrap();
+    assert_eq!(explanation.sentences.last().unwrap().moment, found.moment);
     assert_eq!(page("", &model.shared()).session().run().digest(), run.digest());
 
     show(&mut model, &found);

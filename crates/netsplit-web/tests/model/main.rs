@@ -16,6 +16,7 @@ mod drafts;
 mod embed;
 mod exercises;
 mod experiments;
+mod explaining;
 mod finding;
 mod gallery_walls;
 mod grading;

@@ -268,6 +268,9 @@ fn introduction(kind: Kind) -> &'static str {
         Kind::Moment(What::History) => {
             say!("The clients’ requests up to this moment. Drop the SVG on this page to reopen the run.")
         }
+        Kind::Why => say!(
+            "Why it has happened, with the few messages that prove it. Drop the SVG on this page to reopen the run."
+        ),
         Kind::Strip => say!(
             "A panel for each caption, or else for each line that changes something. Drop the SVG on this \
              page to reopen the sequence."

@@ -18,7 +18,6 @@ use yew::prelude::{Callback, Html, component, html, use_effect_with};
 
 use super::DetailsProps;
 use super::find::code_verdict::{CodeVerdict, use_code_verdict};
-use super::find::story::found_story;
 use crate::browser;
 use crate::state::model::{CompareWith, Model};
 use crate::state::msg::{Msg, Origin};
@@ -74,7 +73,7 @@ fn draw(app: &AppHandle, model: &Model, verdict: CodeVerdict) -> Html {
             </script-editor>
             <div class="code-state">
                 { verdict.view }
-                if draft.is_none() { { found_story(app, model) } }
+                if draft.is_none() { { super::explanation::found(app, model, false) } }
                 <p class="code-mistake" role="status">
                     if let Some(told) = told {
                         { told }{ "." }

@@ -1,5 +1,8 @@
 //! Tries a solution with all the searches that grade a class. In an embed, a pass earns the point.
 
+use std::rc::Rc;
+
+use netsplit_explore::find::Finding;
 use netsplit_explore::grade::{Grade, grade_with_pauses};
 use netsplit_scenarios::exercise::Exercise;
 use netsplit_scenarios::{link, pausing};
@@ -10,6 +13,7 @@ use crate::browser::background::use_background;
 use crate::files::save;
 use crate::state::model::{Model, Solution, exercise_key};
 use crate::state::msg::Msg;
+use crate::state::search::job::found_run;
 use crate::state::stage_contract::AppHandle;
 use crate::widgets::button::{ButtonStyle, button};
 
@@ -75,7 +79,7 @@ fn Scoring(props: &Props) -> Html {
         false => (ButtonStyle::Framed, say!("Check as a teacher does")),
     };
     let failure = grade.as_ref().and_then(|grade| grade.failure.as_ref());
-    let failing_run = failure.map(|it| link::share(&it.record, &it.position(), &[]).to_string());
+    let failing_run = failure.cloned().map(|failure| way_to(&app, failure));
     let restore = passed.map(|code| {
         button(ButtonStyle::Framed, say!("Back to my passing solution"), app.sends(Msg::Code(code)))
     });
@@ -88,11 +92,32 @@ fn Scoring(props: &Props) -> Html {
             { restore }
             <p role="status">
                 { status }
-                if let Some(href) = failing_run { { " " }<a {href} target="_blank" rel="noopener">{ say!("Open its run") }</a> }
+                if let Some(way) = failing_run { { " " }{ way } }
             </p>
             if let Some(warning) = warning { <p class="work-warning" role="alert">{ warning }</p> }
         </div>
     }
+}
+
+/// Shows a failing run as a branch, with its explanation. Where faults are locked, it needs a page of its own.
+fn way_to(app: &AppHandle, failure: Finding) -> Html {
+    if !app.read(Model::allows_search) {
+        let href = link::share(&failure.record, &failure.position(), &[]).to_string();
+        return html! { <a {href} target="_blank" rel="noopener">{ say!("Open its run") }</a> };
+    }
+    let app = app.clone();
+    let onclick = Callback::from(move |_| {
+        let subject = Rc::new(app.read(|model| model.session().search_subject()));
+        match found_run(&subject, &failure, None) {
+            Ok(found) => {
+                let explain = Msg::Explain(found.failure.clone(), found.moment.step);
+                app.send(Msg::ShowFound(Rc::new(found)));
+                app.send(explain);
+            }
+            Err(error) => app.send(Msg::Warn(error.to_string())),
+        }
+    });
+    button(ButtonStyle::Framed, say!("Show me why"), onclick)
 }
 
 /// The last piece has the grade.

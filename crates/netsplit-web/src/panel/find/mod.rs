@@ -4,13 +4,11 @@
 //! |---|---|
 //! | the panel *Find a run*, and its choices | `panel`, `form`, `bounds` |
 //! | the search that the Code panel starts by itself | `code_verdict` |
-//! | the story of a found run | `story` |
 
 mod bounds;
 pub(crate) mod code_verdict;
 mod form;
 pub(crate) mod panel;
-pub(crate) mod story;
 
 use yew::prelude::{hook, use_effect_with, use_force_update};
 

@@ -1,4 +1,4 @@
-//! The panel *Find a run*: the choices, the progress of the search, and the story of what it has found.
+//! The panel *Find a run*: the choices, the progress of the search, and the explanation of what it has found.
 
 use std::rc::Rc;
 
@@ -12,10 +12,9 @@ use yew::prelude::{
 };
 
 use super::bounds::Offered;
-use super::story::{self, found_story};
 use super::{SharedJob, form, use_driver};
 use crate::browser;
-use crate::panel::DetailsProps;
+use crate::panel::{DetailsProps, explanation};
 use crate::state::search::Searches;
 use crate::state::search::automatic::default_options;
 use crate::state::search::job::{Job, Status};
@@ -51,7 +50,7 @@ fn FindPanel(props: &DetailsProps) -> Html {
     use_driver(app, job.clone());
     let redraw = use_force_update();
     let found = app.read(|model| model.session().found().cloned());
-    use_effect_with(found.clone(), |_| browser::bring_into_view(story::ID));
+    use_effect_with(found.clone(), |_| browser::bring_into_view(explanation::FOUND_ID));
 
     let defaults = match &*defaults {
         Ok(defaults) => defaults,
@@ -75,7 +74,7 @@ fn FindPanel(props: &DetailsProps) -> Html {
             </p>
             { status.map_or_else(|| introduction(bounds.is_some()), progress) }
             <p role="status">{ job.as_deref().and_then(result).unwrap_or_default() }</p>
-            { app.read(|model| found_story(app, model)) }
+            { app.read(|model| explanation::found(app, model, true)) }
         </div>
     }
 }

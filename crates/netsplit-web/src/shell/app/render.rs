@@ -116,6 +116,7 @@ impl App {
             frame: ui.frame,
             has_tabs: self.layout.shows(Part::Tabs),
             task: model.task().panel().filter(|_| self.layout.is_task_first),
+            is_explaining: ui.explaining.is_some(),
             drawer: ui.drawer,
             side: ui.side,
             sheet: ui.sheet,

@@ -268,6 +268,7 @@ impl StageController {
             MenuAction::Write(offer) => self.send(Msg::Sequence(SequenceChange::Offer(offer))),
             MenuAction::View(action) => self.act_on_view(action, at),
             MenuAction::CrashWhileSending(server) => self.send(Msg::CrashWhileSending(server)),
+            MenuAction::Explain(client) => self.send(Msg::ExplainResult(client)),
             MenuAction::AddSpares => self.send(Msg::set_up(|record| record.add_spares(2))),
         }
     }

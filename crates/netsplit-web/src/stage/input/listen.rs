@@ -14,7 +14,8 @@ use super::controller::StageController;
 use super::gesture::{Pen, PressTarget};
 use super::grip_name::GripName;
 use crate::stage::dom;
-use crate::state::msg::Selection;
+use crate::state::model::Model;
+use crate::state::msg::{Msg, Selection, Tool};
 
 /// The controller of the last render, for listeners that live as long as the stage.
 type Latest = Rc<RefCell<Option<StageController>>>;
@@ -46,6 +47,7 @@ fn listen(latest: &Latest) -> Vec<EventListener> {
         pointer("pointercancel", |controller, _| controller.interrupt()),
         listener(&document, "pointerdown", latest, second_finger),
         listener(&document, "touchstart", latest, claim_touch),
+        listener(&document, "click", latest, explain_result),
         listener(&document, "keydown", latest, escape),
     ]
 }
@@ -76,7 +78,11 @@ fn press(controller: &StageController, event: &PointerEvent) {
     if controller.hand.open.is_some() && !in_menu {
         controller.close(false);
     }
-    if event.button() != 0 || in_menu || dom::is_inside(event, ".wall-label button") {
+    if event.button() != 0
+        || in_menu
+        || dom::is_inside(event, ".wall-label button")
+        || is_on_result(controller, event)
+    {
         return;
     }
     let name = dom::grip_of_event(event);
@@ -96,10 +102,27 @@ fn press(controller: &StageController, event: &PointerEvent) {
     }
 }
 
+/// Whether the hand points at a client's result, and that can be explained.
+fn is_on_result(controller: &StageController, event: &Event) -> bool {
+    controller.tool == Tool::Hand
+        && dom::is_inside(event, ".client-last")
+        && dom::is_of(&controller.root, event)
+        && controller.app.read(Model::can_explain)
+}
+
+fn explain_result(controller: &StageController, event: &Event) {
+    if is_on_result(controller, event)
+        && let Some(GripName::Node(client)) = dom::grip_of_event(event)
+    {
+        controller.send(Msg::ExplainResult(client));
+    }
+}
+
 /// Keeps the browser from scrolling. Not all browsers apply `touch-action` to the children of an SVG element.
 fn claim_touch(controller: &StageController, event: &Event) {
     let is_ours = dom::is_inside(event, ".stage-svg") && dom::is_of(&controller.root, event);
     if is_ours
+        && !is_on_result(controller, event)
         && controller.is_framed
         && event.cancelable()
         && !controller.scrolls_from(dom::grip_of_event(event))

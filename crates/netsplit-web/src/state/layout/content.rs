@@ -95,6 +95,8 @@ pub struct Content {
     pub side: Option<Panel>,
     /// The panel in the sheet, where there is one.
     pub sheet: Option<Panel>,
+    /// Whether the side panel or the sheet has the diagram of an explanation.
+    pub shows_explanation: bool,
     /// Whether the text of a sequence takes the place of the sheet.
     pub shows_text: bool,
     /// Whether a lesson on a sequence does, with or without the text.

@@ -6,6 +6,8 @@ use crate::state::options::Options;
 
 /// The usual height of the open drawer.
 pub(super) const DRAWER: f64 = 260.0;
+/// The width in which an explanation has its sentences beside seven lanes.
+const EXPLANATION_WIDTH: f64 = 720.0;
 /// The narrowest stage beside a panel.
 pub(super) const LEAST_STAGE_WIDTH: f64 = 280.0;
 /// The height that a panel leaves for the verdicts, the cluster and the transport, if it can.
@@ -43,6 +45,7 @@ pub(super) fn sizes(layout: &Layout, content: Content) -> PanelSizes {
         Frame::Beside | Frame::Roomy => sheet_width(layout, content),
     };
     let side = match (layout.width, content.side) {
+        _ if content.shows_explanation => (0.42 * layout.width).clamp(360.0, EXPLANATION_WIDTH).round(),
         // The 80 columns of a classic, unless two stages need the room.
         (1_400.0.., Some(Panel::Code)) if !content.is_comparing => 672.0,
         (1_200.0.., Some(Panel::Code)) => 500.0,
@@ -54,6 +57,10 @@ pub(super) fn sizes(layout: &Layout, content: Content) -> PanelSizes {
 }
 
 fn sheet_height(layout: &Layout, content: Content) -> f64 {
+    if content.shows_explanation {
+        // The stage only has to show where a sentence leads.
+        return 0.6 * (layout.height - layout.header_height());
+    }
     let wanted = match content.task {
         _ if content.edits_map => 0.32 * layout.height,
         Task::Read if content.sheet == Some(Panel::Lesson) => (0.34 * layout.height).min(260.0),
@@ -70,6 +77,7 @@ fn sheet_height(layout: &Layout, content: Content) -> f64 {
 
 fn sheet_width(layout: &Layout, content: Content) -> f64 {
     let (share, least, most) = match (content.sheet, layout.is_task_first) {
+        _ if content.shows_explanation => (0.48, 360.0, EXPLANATION_WIDTH),
         _ if content.edits_lesson => (0.24, 240.0, 400.0),
         _ if content.has_sequence_sheet() => (0.34, 280.0, 480.0),
         (Some(Panel::Code), true) => (0.58, 320.0, 672.0),

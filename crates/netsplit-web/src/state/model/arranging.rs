@@ -48,6 +48,8 @@ impl Model {
             drawer_height: ui.choices.height,
             side: open(ui.side),
             sheet: open(ui.sheet),
+            shows_explanation: ui.explaining.is_some()
+                || ui.shown_beside() == Some(Panel::Find) && self.sides.active.found().is_some(),
             shows_text: self.shows_sequence_text(),
             shows_puzzle: self.shows_lesson_with_sequence(),
             edits_map: ui.map_editing.is_some(),
@@ -93,6 +95,8 @@ impl Model {
             Some(Msg::Choose(Choices { fills: false, ..ui.choices }))
         } else if ui.tool != Tool::Hand {
             Some(Msg::Tool(Tool::Hand))
+        } else if ui.explaining.is_some() {
+            Some(Msg::CloseExplanation)
         } else if ui.selection.is_some() && !is_typing {
             // A field may belong to the selection, and would vanish with it.
             Some(Msg::Select(None))

@@ -15,7 +15,7 @@ impl Model {
         match told(self.sides.active.run(), offer) {
             Some(told) => {
                 self.ui.tell(told.in_short());
-                self.ui.why = Some(told);
+                (self.ui.why, self.ui.explaining) = (Some(told), None);
                 self.ui.open(Panel::Why);
                 self.revision += 1;
             }

@@ -81,7 +81,9 @@ impl Model {
     pub(crate) fn change_history(&mut self, change: HistoryViewChange) -> Effects {
         match change {
             HistoryViewChange::Claim(claim) => self.ui.show(|ui| ui.looking.claim = claim),
-            HistoryViewChange::Operation(invoked) => self.go_to_operation(invoked),
+            HistoryViewChange::Operation(invoked) => {
+                self.explain_request(invoked).and(self.go_to_operation(invoked))
+            }
             HistoryViewChange::Moment(moment) => {
                 self.ui.show_history();
                 self.go(Place::After(moment.step))

@@ -4,6 +4,7 @@ use netsplit_scenarios::sequence::offers::Offer;
 use netsplit_sim::id::{NodeId, WallId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_view::panels::menu::{self, Action, Item, Menu};
+use netsplit_view::stage::results;
 use netsplit_view::stage::scene::Scene;
 use netsplit_view::stage::wall::owns_wall;
 use netsplit_words::say;
@@ -23,6 +24,8 @@ pub enum MenuAction {
     View(Action),
     /// Crashes this server during a broadcast.
     CrashWhileSending(NodeId),
+    /// Explains the result of this client.
+    Explain(NodeId),
     /// Reruns with spare servers.
     AddSpares,
     /// Adds a line to the sequence.
@@ -54,10 +57,23 @@ impl Model {
             let label = say!("Add a server: restart with two spares").to_owned();
             orders.push(Item { label, key: "", action: MenuAction::AddSpares, disabled: None });
         }
+        if let Selection::Node(client) = of
+            && self.can_explain()
+            && results::main_result(self.sides.side(side).run(), client).is_some()
+        {
+            let label = say!("Explain its result").to_owned();
+            menu.groups.push(vec![Item {
+                label,
+                key: "",
+                action: MenuAction::Explain(client),
+                disabled: None,
+            }]);
+        }
         for item in menu.groups.iter_mut().flatten() {
             let lock = match &item.action {
                 MenuAction::View(action) => lock_of_action(action),
                 MenuAction::CrashWhileSending(_) | MenuAction::Write(_) => Some(Lock::Faults),
+                MenuAction::Explain(_) => None,
                 MenuAction::AddSpares => [Lock::Scenario, Lock::Script, Lock::Faults]
                     .into_iter()
                     .find(|lock| self.closed(*lock).is_some()),

@@ -52,6 +52,7 @@ impl Model {
             self.ui.forget_steps();
         }
         self.sides.end_act();
+        self.drop_outdated_explanation();
         self.turn_timeline();
         if self.spot() != before {
             self.revision += 1;
@@ -245,6 +246,17 @@ impl Model {
             Msg::Diagram(change) => self.change_diagram(change),
             Msg::History(change) => (ANALYSIS.get()?.change_history)(self, change),
             Msg::Choose(choices) => self.ui.show(|ui| ui.choices = choices),
+            Msg::Explain(subject, end) => self.explain(subject, end),
+            Msg::ExplainResult(client) => self.explain_result(client),
+            Msg::CloseExplanation => self.close_explanation(),
+            Msg::Panel(Panel::Why) if self.ui.explaining.is_some() => self.close_explanation(),
+            Msg::Panel(Panel::Why)
+                if let Some(Selection::Operation(invoked)) = self.ui.selection
+                    && self.can_explain()
+                    && self.ui.shown_beside() != Some(Panel::Why) =>
+            {
+                self.explain_request(invoked)
+            }
             Msg::Panel(panel) => {
                 let has_lesson = self.shown_panels().has(Panel::Lesson);
                 self.ui.show(|ui| ui.toggle(panel, has_lesson))
@@ -306,8 +318,9 @@ impl Ui {
     /// Selects, and shows the inspector if there is room for it beside the stage.
     fn select(&mut self, selection: Option<Selection>) {
         self.selection = selection;
-        // Do not interrupt a user who is reading a lesson, a script or the story of a found run.
-        if selection.is_some() && !matches!(self.side, Some(Panel::Lesson | Panel::Code | Panel::Find)) {
+        // Do not interrupt a user who is reading a lesson, a script or an explanation.
+        let is_reading = matches!(self.side, Some(Panel::Lesson | Panel::Code | Panel::Find));
+        if selection.is_some() && !is_reading && self.explaining.is_none() {
             self.side = Some(Panel::Inspector);
         }
     }
@@ -332,7 +345,7 @@ impl Ui {
         self.choices.fills &= self.has_sheet() || self.drawer == Some(panel);
     }
 
-    fn place_of(&mut self, panel: Panel) -> &mut Option<Panel> {
+    pub(super) fn place_of(&mut self, panel: Panel) -> &mut Option<Panel> {
         match panel.area() {
             _ if self.has_sheet() => &mut self.sheet,
             Area::Drawer => &mut self.drawer,

@@ -1,5 +1,5 @@
-//! One search on the page: it retries the last failure, makes runs or tries every schedule, shrinks the first finding
-//! and replays it for its story. All of this advances in small pieces, and none of it needs a browser.
+//! One search on the page: it retries the last failure, makes runs or tries every schedule, and shrinks the first
+//! finding. All of this advances in small pieces, and none of it needs a browser.
 
 use std::rc::Rc;
 
@@ -10,8 +10,6 @@ use netsplit_scenarios::edit::code;
 use netsplit_scenarios::open::open;
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::Step;
-use netsplit_sim::run::Progress;
-use netsplit_view::explanation::Explanation;
 use netsplit_view::stage::graph::named;
 
 use super::runs::Runs;
@@ -57,8 +55,8 @@ enum Phase {
     /// The summary of an exhaustive search, whose states are no longer needed.
     Enumerated(String),
     Shrinking(Box<Shrink>),
-    /// Bringing the run of the finding to its failure, where its story can be told.
-    Replaying(Box<Finding>, Box<Explanation>),
+    /// A finding that is shrunk no further.
+    Shrunk(Box<Finding>),
     Found(Rc<FoundRun>),
 }
 
@@ -147,7 +145,7 @@ impl Job {
         };
         match &self.phase {
             Phase::Found(found) => Status::Found(found),
-            Phase::Shrinking(_) | Phase::Replaying(..) => Status::Shrinking,
+            Phase::Shrinking(_) | Phase::Shrunk(_) => Status::Shrinking,
             Phase::Cancelled => Status::Cancelled(runs),
             Phase::Enumerating { all, is_paused: false } => Status::Enumerating(all),
             Phase::Enumerating { all, .. } => Status::Paused(all),
@@ -180,11 +178,8 @@ impl Job {
         match &mut self.phase {
             Phase::Enumerating { is_paused, .. } => *is_paused = true,
             Phase::Retrying(_) | Phase::Searching => self.phase = Phase::Cancelled,
-            Phase::Shrinking(shrink) => match replaying(shrink.best().clone()) {
-                Ok(phase) => self.phase = phase,
-                Err(error) => self.runs = Err(error),
-            },
-            Phase::Cancelled | Phase::Enumerated(_) | Phase::Replaying(..) | Phase::Found(_) => {}
+            Phase::Shrinking(shrink) => self.phase = Phase::Shrunk(Box::new(shrink.best().clone())),
+            Phase::Cancelled | Phase::Enumerated(_) | Phase::Shrunk(_) | Phase::Found(_) => {}
         }
     }
 
@@ -237,32 +232,32 @@ impl Job {
             | Phase::Enumerated(_)
             | Phase::Found(_) => return Ok(false),
             Phase::Enumerating { all, .. } => match all.finding() {
-                Some(finding) => shrinking(runs.search(), finding.clone())?,
+                Some(finding) => shrinking(runs.search(), finding.clone()),
                 None if all.ending().is_some() => Phase::Enumerated(all.summary()),
                 None => return all.advance(self.piece).map(|()| true),
             },
             Phase::Retrying(trial) => match trial.advance(self.piece).map(|outcome| outcome.finding) {
                 None => return Ok(true),
                 Some(None) => Phase::Searching,
-                Some(Some(finding)) => shrinking(runs.search(), finding)?,
+                Some(Some(finding)) => shrinking(runs.search(), finding),
             },
             Phase::Searching => match runs.results().finding().cloned() {
                 None => return runs.advance(self.piece),
-                Some(finding) => shrinking(runs.search(), finding)?,
+                Some(finding) => shrinking(runs.search(), finding),
             },
             Phase::Shrinking(shrink) => {
                 if !shrink.advance(self.piece) {
                     return Ok(true);
                 }
-                replaying(shrink.best().clone())?
+                Phase::Shrunk(Box::new(shrink.best().clone()))
             }
-            Phase::Replaying(finding, explanation) => {
-                // If the replay stops early, the story ends there, and opening the run reports the reason.
-                if explanation.advance(self.piece) == Ok(Progress::Underway) {
-                    return Ok(true);
-                }
+            Phase::Shrunk(finding) => {
                 self.last_failure = Some(Finding::clone(finding));
-                Phase::Found(Rc::new(found_run(&self.subject, runs.search(), finding, explanation)))
+                Phase::Found(Rc::new(found_run(
+                    &self.subject,
+                    finding,
+                    runs.search().broken_assumptions(finding),
+                )?))
             }
         };
         Ok(true)
@@ -302,32 +297,26 @@ impl Work for Job {
     }
 }
 
-fn shrinking(search: &Search, finding: Finding) -> Result<Phase, FindError> {
+fn shrinking(search: &Search, finding: Finding) -> Phase {
     // Shrinking would repeat a worker's panic on this thread, where it ends the page.
     if finding.goal == Goal::Abort {
-        return replaying(finding);
+        return Phase::Shrunk(Box::new(finding));
     }
-    Ok(Phase::Shrinking(Box::new(search.shrink(finding))))
+    Phase::Shrinking(Box::new(search.shrink(finding)))
 }
 
-fn replaying(finding: Finding) -> Result<Phase, FindError> {
-    let explanation =
-        Explanation::new(open(&finding.record)?, Step(finding.step), finding.property(), finding.claim());
-    Ok(Phase::Replaying(Box::new(finding), Box::new(explanation)))
-}
-
-fn found_run(
+/// A finding of a search that has varied `subject`, as the page shows it.
+pub(crate) fn found_run(
     subject: &Rc<RunRecord>,
-    search: &Search,
     finding: &Finding,
-    explanation: &Explanation,
-) -> FoundRun {
-    FoundRun {
+    broken_assumptions: Option<String>,
+) -> Result<FoundRun, FindError> {
+    Ok(FoundRun {
         subject: Rc::clone(subject),
         record: with_wall_lines(finding.record.clone()),
-        story: explanation.story().into_iter().map(|line| (line.moment, line.text)).collect(),
+        failure: finding.subject(),
         moment: Moment { step: Step(finding.step), time: finding.time },
-        sentence: named(explanation.run(), finding.sentence.clone()),
-        broken_assumptions: search.broken_assumptions(finding),
-    }
+        sentence: named(&*open(&finding.record)?, finding.sentence.clone()),
+        broken_assumptions,
+    })
 }

@@ -6,6 +6,7 @@ use netsplit_scenarios::document::error::OpenError;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::faults::whole_faults::is_fault;
 use netsplit_scenarios::open::open;
+use netsplit_scenarios::subject::Subject;
 use netsplit_sim::history::Moment;
 use netsplit_words::say;
 
@@ -20,8 +21,8 @@ pub struct FoundRun {
     pub subject: Rc<RunRecord>,
     /// The run itself, which may be shorter than the subject and have fewer servers and clients.
     pub record: RunRecord,
-    /// Its faults and what they led to, in order.
-    pub story: Vec<(Moment, String)>,
+    /// What there is to explain.
+    pub failure: Subject,
     /// When it meets the goal of the search.
     pub moment: Moment,
     /// What happens then.

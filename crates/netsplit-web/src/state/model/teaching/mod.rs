@@ -84,6 +84,7 @@ impl Model {
         } else {
             panels.with(Panel::Traces, false)
         };
+        let panels = if self.ui.explaining.is_some() { panels.with(Panel::Why, true) } else { panels };
         let is_text = code::param(self.sides.active.scenario()).is_some();
         panels.with(Panel::Code, is_text && wanted(Panel::Code)).with(Panel::Find, self.has_find_tab())
     }

@@ -19,7 +19,7 @@ use netsplit_view::timeline::Window;
 use self::diagram::Diagram;
 use self::history_view::HistoryViewState;
 use super::map_editing::MapEditing;
-use super::{Notice, Prediction};
+use super::{Explaining, Notice, Prediction};
 use crate::browser::language;
 use crate::state::lab::Series;
 use crate::state::layout::Viewport;
@@ -75,6 +75,8 @@ pub struct Ui {
     pub draft: Option<Draft>,
     /// The state of editing a service map, while that mode is on.
     pub map_editing: Option<MapEditing>,
+    /// The explanation that is open.
+    pub explaining: Option<Explaining>,
     /// The last answer to a question.
     pub why: Option<WhyAnswer>,
     /// View state of the space-time diagram.
@@ -123,6 +125,7 @@ impl Default for Ui {
             line: None,
             draft: None,
             map_editing: None,
+            explaining: None,
             why: None,
             diagram: Diagram::default(),
             looking: HistoryViewState::default(),
