@@ -206,17 +206,18 @@ fn imports_are_found_in_lists_macros_and_relative_paths() {
     assert_eq!(top_level_names(code.parse().expect("it is Rust"), 2), ["a", "b", "c"]);
 }
 
-/// The page and its view models are protocol-agnostic: no protocol name occurs in their sources. Only the
-/// glossary may define "quorum", since that is also a general term.
+/// The page and its view models are protocol-agnostic: no protocol name occurs in their sources. "Quorum" is also a
+/// general term, which the glossary defines, and which the proof of any decision needs.
 #[test]
 fn the_page_names_no_protocol() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates");
     let names = ["raft", "paxos", "dynamo", "pbft", "zab", "gossip", "quorum"];
     for folder in ["netsplit-view/src", "netsplit-web/src"] {
         for (path, text) in sources(&root.join(folder)) {
-            let is_glossary = path.ends_with("dialog/help/words.rs");
+            let is_general =
+                ["dialog/help/words.rs", "explanation/proof.rs"].iter().any(|it| path.ends_with(it));
             let named =
-                names.iter().find(|name| names_it(&text, name) && !(is_glossary && **name == "quorum"));
+                names.iter().find(|name| names_it(&text, name) && !(is_general && **name == "quorum"));
             assert_eq!(named, None, "in {path}");
         }
     }

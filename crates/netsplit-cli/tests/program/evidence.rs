@@ -48,7 +48,7 @@ fn the_words_agree_with_the_run() {
             1,
             "inconclusive: no write reaches a part that charges",
         ),
-        ("find counter.rhai", 1, "c1 asks n1 to add 1 to y."),
+        ("find counter.rhai", 1, "c1 requests the addition y +1."),
         ("ask no-leader.json --crash leader", 2, "Cassandra has no leader"),
     ] {
         let printed = printed(line, code);
@@ -65,7 +65,7 @@ fn a_failed_grade_tells_its_story_and_our_checks_get_no_warning() {
     );
     let graded =
         netsplit(&["check-solution", "--exercise", "linearizable-register", &solution, "--seed", "1"]);
-    assert!(graded.err.contains("asks n3 to set x to A."), "{graded:?}");
+    assert!(graded.err.contains("c1 writes A. n3 waits for n1 and n2."), "{graded:?}");
     let replayed = netsplit(&["run", graded.out.lines().last().unwrap_or_default().trim()]);
     assert!(replayed.out.contains("✗ Not consistent") && replayed.err.is_empty(), "{replayed:?}");
 }

@@ -84,7 +84,7 @@ fn a_finding_is_told_with_the_assumptions_that_it_breaks() {
     let script = file_with("forgetful-told.rhai", &text);
     let called = netsplit(&["find", &script, "--with", "crash,restart"]);
     assert_eq!(called.code, 1, "{called:?}");
-    for part in ["It restarts", "is violated", "! This run has restarts", "netsplit run '#s="] {
+    for part in ["n1 crashes. n1 restarts.", "is violated", "! This run has restarts", "netsplit run '#s="] {
         assert!(called.out.contains(part), "{part} in {}", called.out);
     }
 }
@@ -156,8 +156,10 @@ fn a_story_quotes_the_messages_that_led_to_the_violation_and_has_one_name_for_a_
         fn on_keep(from, value) { this.kept = value; }
         fn never_kept(nodes) { nodes.some(|| this.kept != ()) }"#;
     let found = netsplit(&["find", &file_with("relay.rhai", script), "--exhaustive"]).out;
-    assert!(found.contains("relay: hops 7, value 1") && found.contains("kept = 1"), "{found}");
-    assert!(found.contains("set x to 1") && !found.contains("x=A"), "{found}");
+    assert!(found.contains("n2 receives “relay” from n1.") && found.contains("kept = 1"), "{found}");
+    let link = found.rsplit('\'').nth(1).expect("it ends with a command");
+    let picture = netsplit(&["picture", link, "--what", "why"]).out;
+    assert!(picture.contains("relay: hops 7, value 1") && picture.contains("write x=1"), "{picture}");
 }
 
 #[test]
@@ -194,7 +196,7 @@ fn the_story_of_a_history_has_its_operations_and_the_proof() {
     let script = r#"fn start() {}
         fn on_request(r) { if r.op == "write" { this[`${r.key}`] = r.value; refuse(r); } else { reply(r, this[`${r.key}`]); } }"#;
     let called = netsplit(&["find", &file_with("refused-write.rhai", script)]);
-    for part in ["is refused by", "is marked as failed"] {
+    for part in ["It is told that this has failed.", "is marked as failed"] {
         assert!(called.out.contains(part), "{part}: {called:?}");
     }
 }

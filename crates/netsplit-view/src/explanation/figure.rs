@@ -235,7 +235,11 @@ impl Case {
         let mut items = Vec::new();
         for (&index, &scene) in owners {
             let flight = &self.tape.messages[index];
-            let arrival = flight.handled_by(last).map(|step| (step, scene.max(scene_at(scenes, step))));
+            let drawn_with = |step| match scenes[scene].missing.contains(&index) {
+                true => scene.max(scene_at(scenes, step)),
+                false => scene,
+            };
+            let arrival = flight.handled_by(last).map(|step| (step, drawn_with(step)));
             items.extend(arrival.map(|(step, scene)| Item {
                 step,
                 scene,

@@ -9,6 +9,8 @@ pub(super) fn order(nodes: &BTreeSet<NodeId>, links: &[Link], walls: &[&BTreeSet
     let (clients, mut servers): (Vec<NodeId>, Vec<NodeId>) = nodes.iter().partition(|node| node.is_client());
     let Some(&first) = servers.first() else { return clients };
     let home = |client: NodeId| links.iter().find(|link| link.from == client).map_or(first, |link| link.to);
+    // On the stage, the first client stands on the left.
+    let first = clients.first().map_or(first, |client| home(*client));
     let side = |node: NodeId| {
         let is_beyond = |wall: &&BTreeSet<Link>| {
             let is_on_no_side =

@@ -4,7 +4,7 @@
 //! |---|---|
 //! | the events and the messages of the run, each with its origin | `tape` |
 //! | a sentence, and what is drawn for it | `scene` |
-//! | the way to a decision, with its whole quorum | `proof` |
+//! | the way to a decision, with all the answers that it has counted | `proof` |
 //! | messages that did not arrive, and faults | `obstacles` |
 //! | who has held a written value | `copies` |
 //! | the scenes of each subject | `requests`, `anomalies`, `properties` |

@@ -48,6 +48,7 @@ impl Case {
             let repeats = self.tape.find(period.clone(), is_repeat).len();
             scene.repeats.extend((repeats > 1 && flight.is_blocked()).then_some((index, repeats)));
             scene.messages.insert(index);
+            scene.missing.insert(index);
             groups.entry((hindrance, flight.from(), flight.kind)).or_default().push(flight.to());
         }
         for ((hindrance, from, kind), receivers) in groups {

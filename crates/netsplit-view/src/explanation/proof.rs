@@ -80,7 +80,7 @@ impl Case {
 
     /// Adds the rounds that a node has completed by a step. Returns whether the protocol has stated one.
     fn add_rounds(&self, scene: &mut Scene, node: NodeId, step: Step, reach: Reach) -> bool {
-        let stated = self.stated_quorum(node, step);
+        let stated = self.stated_answers(node, step);
         let is_stated = stated.is_some();
         let answers = match stated {
             Some(answers) => answers,
@@ -106,7 +106,7 @@ impl Case {
     }
 
     /// The answers that the protocol says a decision has counted, the earliest last.
-    fn stated_quorum(&self, node: NodeId, step: Step) -> Option<Vec<MessageIndex>> {
+    fn stated_answers(&self, node: NodeId, step: Step) -> Option<Vec<MessageIndex>> {
         let quorums = self.run.facts().evidence().quorums;
         let (clue, decision) = self
             .tape

@@ -65,6 +65,9 @@ impl Case {
                 }
             }
             outline.scenes.extend(self.overtaken(end).filter(|_| !is_deadline));
+            let mut servers = self.servers_in(outline.scenes.iter().chain([&conclusion]));
+            servers.extend(&named);
+            outline.scenes.extend(self.forgetting(&servers).await?);
             outline.is_partial = true;
         } else {
             for clue in self.run.facts().evidence().conflicts {
@@ -80,7 +83,7 @@ impl Case {
                 }
                 outline.scenes.push(scene);
             }
-            outline.is_partial = outline.scenes.is_empty() && conclusion.repeats.is_empty();
+            outline.is_partial = outline.scenes.is_empty() && conclusion.missing.is_empty();
         }
         conclusion.say(verdict);
         conclusion.sentences.extend(self.two_leaders());
@@ -111,6 +114,10 @@ impl Case {
         outline.is_partial = outline.scenes.is_empty();
         let mut conclusion = self.decision(end);
         conclusion.say(sentence.to_owned());
+        if code::is_script(&*self.run) {
+            let servers = self.servers_in(outline.scenes.iter().chain([&conclusion]));
+            outline.scenes.extend(self.forgetting(&servers).await?);
+        }
         self.add_faults(&mut outline, conclusion, &BTreeSet::new());
         Ok(outline)
     }
@@ -160,10 +167,10 @@ impl Case {
             Some(row) => Scene { at: step, ..self.in_brief(row) },
             None => {
                 let mut scene = Scene::at(step);
-                let has_quorum = is_decision
+                let has_round = is_decision
                     || code::is_script(&*self.run)
                     || self.run.facts().sequences().consensus.is_none();
-                self.prove(&mut scene, step, if has_quorum { Reach::DECISION } else { Reach::TRIGGER });
+                self.prove(&mut scene, step, if has_round { Reach::DECISION } else { Reach::TRIGGER });
                 scene.sentences.extend(self.noted(step).or_else(|| self.trigger(step)));
                 scene
             }
@@ -250,8 +257,49 @@ impl Case {
         scene
     }
 
+    /// Takes the messages before the last out of a scene, and tells them.
+    fn way_to(&self, scene: &mut Scene) -> Option<Scene> {
+        let arrivals =
+            scene.messages.iter().filter_map(|it| Some((self.tape.messages[*it].handled_by(scene.at)?, *it)));
+        let earlier = BTreeMap::from_iter(arrivals.filter(|(step, _)| *step < scene.at));
+        let mut way = Scene::at(*earlier.last_key_value()?.0);
+        for (step, index) in earlier {
+            way.sentences.extend(self.trigger(step));
+            way.messages.extend(scene.messages.take(&index));
+        }
+        Some(way)
+    }
+
+    /// What the servers of a script have forgotten in their latest restarts.
+    async fn forgetting(&mut self, servers: &BTreeSet<NodeId>) -> Result<Vec<Scene>, Stopped> {
+        let mut scenes = Vec::new();
+        for outage in self.outages(servers, self.tape.first()..=self.end) {
+            let (Some(&crash), Some(&restart)) = (outage.steps.first(), outage.steps.last()) else {
+                continue;
+            };
+            let Some(node) = self.tape.event(restart).node.filter(|_| crash < restart) else { continue };
+            self.go(Step(crash.0 - 1)).await?;
+            let mut lost = self.run.node(node).fields;
+            self.go(restart).await?;
+            let kept = self.run.node(node).fields;
+            lost.retain(|field| !kept.contains(field));
+            let lost = lost
+                .iter()
+                .take(MOST_EVENTS)
+                .map(|it| format!("{} = {}", it.name, shortened(&it.value, LONGEST_VALUE)));
+            let fields = Vec::from_iter(lost).join(", ");
+            let mut scene = Scene { at: restart, ..outage };
+            scene.sentences.extend(
+                (!fields.is_empty())
+                    .then(|| say!("{server} no longer has {value}.", server = node, value = fields)),
+            );
+            scenes.push(scene);
+        }
+        Ok(scenes)
+    }
+
     /// Adds the conclusion, after the faults that have struck the servers of the scenes since the first of them.
-    fn add_faults(&self, outline: &mut Outline, conclusion: Scene, named: &BTreeSet<NodeId>) {
+    fn add_faults(&self, outline: &mut Outline, mut conclusion: Scene, named: &BTreeSet<NodeId>) {
         let scenes = || outline.scenes.iter().chain([&conclusion]);
         let mut servers = self.servers_in(scenes());
         servers.extend(named);
@@ -259,7 +307,7 @@ impl Case {
         let is_script = code::is_script(&*self.run);
         // A script has no evidence, so any earlier fault of its servers may be the cause.
         let period = first.filter(|_| !is_script).unwrap_or(self.tape.first())..=self.end;
-        let mut faults = self.outages(&servers, period.clone());
+        let mut faults = if is_script { Vec::new() } else { self.outages(&servers, period.clone()) };
         let routine = self.run.facts().sequences().routine;
         let origins = BTreeSet::from_iter(conclusion.steps.iter().map(|step| self.tape.event(*step).origin));
         let matters = |it: &Flight| match is_script {
@@ -282,6 +330,9 @@ impl Case {
         }
         faults.extend(self.interventions(|what| matches!(what, Intervention::Order(..))));
         outline.scenes.append(&mut faults);
+        if outline.scenes.is_empty() {
+            outline.scenes.extend(self.way_to(&mut conclusion));
+        }
         let is_partial = outline.is_partial;
         self.conclude(outline, conclusion);
         outline.is_partial |= is_partial && is_script;

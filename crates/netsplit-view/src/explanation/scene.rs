@@ -31,6 +31,8 @@ pub(super) struct Scene {
     pub(super) steps: BTreeSet<Step>,
     /// The messages outside its rounds.
     pub(super) messages: BTreeSet<MessageIndex>,
+    /// Those of them that it says have not arrived. If one does, that is drawn with a later scene.
+    pub(super) missing: BTreeSet<MessageIndex>,
     /// How many lost messages an arrow stands for, if that is more than one.
     pub(super) repeats: BTreeMap<MessageIndex, usize>,
     pub(super) rounds: Vec<Round>,
@@ -75,6 +77,7 @@ impl Scene {
         self.at = self.at.max(later.at);
         self.steps.append(&mut later.steps);
         self.messages.append(&mut later.messages);
+        self.missing.append(&mut later.missing);
         self.repeats.append(&mut later.repeats);
         self.rounds.append(&mut later.rounds);
         self.requests.append(&mut later.requests);

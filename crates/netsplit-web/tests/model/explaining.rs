@@ -47,8 +47,10 @@ fn an_operation_and_a_result_are_explained_until_the_run_changes() {
     let open = model.ui().explaining.clone().unwrap();
     assert_eq!((open.subject, open.end), (Subject::Request(first), end));
     assert!(model.shown_panels().has(Panel::Why), "an embed has no panels of its own");
-    model.update(Msg::ExplainResult(NodeId::client(1)));
-    assert_ne!(model.ui().explaining.as_ref().unwrap().subject, Subject::Request(first));
+    model.update(Msg::SeekStep(end));
+    model.update(Msg::ExplainResult(NodeId::client(0)));
+    let last = model.session().run().history().iter().rfind(|row| row.client == NodeId::client(0)).unwrap();
+    assert_eq!(model.ui().explaining.as_ref().unwrap().subject, Subject::Request(last.invoked.step));
     model.update(Msg::Intervene { what: Intervention::Pause(NodeId::server(0)), sketch: None });
     assert_eq!((&model.ui().explaining, model.ui().sheet), (&None, None));
 }
