@@ -11,5 +11,6 @@ pub mod icon;
 pub(crate) mod local_link;
 pub(crate) mod manual;
 pub mod notices;
+pub(crate) mod placed;
 pub mod popover;
 pub mod tone;

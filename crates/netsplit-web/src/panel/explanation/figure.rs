@@ -14,6 +14,7 @@ use crate::browser::size::use_size;
 use crate::state::msg::Msg;
 use crate::state::stage_contract::AppHandle;
 use crate::widgets::drawing::drawn;
+use crate::widgets::placed::Placed;
 
 /// A diagram that is too wide shrinks only so far, and then scrolls.
 const LEAST_SCALE: f64 = 0.7;
@@ -50,13 +51,15 @@ fn drawing(app: &AppHandle, Explanation { story, sentences, .. }: &Explanation, 
         story.sections.iter().zip(&diagram.bands).filter(|(section, _)| section.numbered.is_some());
     let tops = Vec::from_iter(numbered.map(|(_, [top, _])| *top).chain([diagram.height]));
     let button = |(sentence, edges): (&Sentence, &[f64])| {
-        let style =
-            format!("top: {}px; height: {}px", num(edges[0] * scale), num((edges[1] - edges[0]) * scale));
+        let pixels = |length: f64| (length * scale).round() as i32;
+        let (top, bottom) = (pixels(edges[0]), pixels(edges[1]));
         html! {
-            <li {style}>
-                <button type="button" onclick={app.sends(Msg::SeekStep(sentence.moment.step))}>
-                    <span class="unseen">{ &sentence.text }</span>
-                </button>
+            <li>
+                <Placed class="explanation-step" at={(0, top)} size={(pixels(diagram.width), bottom - top)}>
+                    <button type="button" onclick={app.sends(Msg::SeekStep(sentence.moment.step))}>
+                        <span class="unseen">{ &sentence.text }</span>
+                    </button>
+                </Placed>
             </li>
         }
     };

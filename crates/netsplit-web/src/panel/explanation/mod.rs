@@ -50,21 +50,20 @@ fn Open(props: &DetailsProps) -> Html {
     let explanation = work.explanation();
     let save = explanation.clone().map(|explanation| {
         let app = app.clone();
-        let onclick = Callback::from(move |_| {
+        Callback::from(move |_| {
             let (name, svg) = app.read(|model| {
                 let svg = render::explanation(model, &explanation, Colours::Of(render::shown_theme()));
                 (render::file_name(model, "why", "svg"), svg)
             });
             save::text(&app, &name, &svg, "image/svg+xml");
-        });
-        html! { <button type="button" class="button explanation-save" {onclick}>{ say!("Save picture") }</button> }
+        })
     });
     let title = explanation.as_ref().map_or(say!("Why?").to_owned(), |it| it.title.clone());
     html! {
         <>
             <div class="panel-head explanation-head">
                 <h2 ref={heading} tabindex="-1" aria-live="polite">{ title }</h2>
-                { save }
+                <button type="button" class="button explanation-save" disabled={save.is_none()} onclick={save}>{ say!("Save picture") }</button>
                 { icon_button(Icon::Close, say!("Close the explanation"), app.sends(Msg::CloseExplanation)) }
             </div>
             <div class="panel-content why" role="group" aria-label={say!("Explanation")} tabindex="0">

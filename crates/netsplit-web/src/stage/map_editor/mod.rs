@@ -4,7 +4,6 @@
 mod fields;
 mod form;
 mod gesture;
-mod placed;
 mod surface;
 
 use std::rc::Rc;

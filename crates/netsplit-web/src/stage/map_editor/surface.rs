@@ -18,12 +18,12 @@ use yew::prelude::{
 };
 
 use super::gesture::{Drag, Drawn, Held};
-use super::placed::Placed;
 use crate::stage::dom;
 use crate::state::model::map_editing::{MapAction, MapEditing};
 use crate::state::msg::{Dialog, Msg};
 use crate::state::stage_contract::AppHandle;
 use crate::widgets::button::{ButtonStyle, button, toggle};
+use crate::widgets::placed::Placed;
 
 /// The pixels by which an arrow key moves a card.
 const NUDGE: f64 = 16.0;

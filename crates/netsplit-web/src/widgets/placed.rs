@@ -5,7 +5,7 @@ use web_sys::HtmlElement;
 use yew::prelude::{Classes, Html, Properties, component, html, use_effect_with, use_node_ref};
 
 #[derive(PartialEq, Properties)]
-pub(super) struct PlacedProps {
+pub(crate) struct PlacedProps {
     pub class: Classes,
     /// Left and top, in pixels.
     pub at: (i32, i32),
@@ -16,7 +16,7 @@ pub(super) struct PlacedProps {
 }
 
 #[component]
-pub(super) fn Placed(props: &PlacedProps) -> Html {
+pub(crate) fn Placed(props: &PlacedProps) -> Html {
     let node = use_node_ref();
     use_effect_with((node.clone(), props.at, props.size), |(node, (left, top), size)| {
         if let Some(element) = node.cast::<HtmlElement>() {
