@@ -29,10 +29,6 @@ pub fn tools(app: &AppHandle) -> Html {
                                                  causes, not by time"), diagram.causal, does(DiagramChange::Causal(!diagram.causal))) }
                 { toggle(say!("Cone"), say!("Highlight what could have influenced the selection, and what \
                                              it could influence"), !diagram.plain, does(DiagramChange::Cone(diagram.plain))) }
-                if !model.session().run().facts().sequences().routine.is_empty() && !model.session().run().history().is_empty() {
-                    { toggle(say!("Heartbeats"), say!("Also draw the heartbeats that arrive, and their answers"),
-                        diagram.has_heartbeats, does(DiagramChange::Heartbeats(!diagram.has_heartbeats))) }
-                }
                 { eyes(app, model.session().run().topology().everyone(), diagram.knows) }
                 <span class="spacetime-zoom">
                     { icon_button(Icon::ZoomOut, say!("Zoom out of the diagram"), does(DiagramChange::Zoom(now, 2.0))) }

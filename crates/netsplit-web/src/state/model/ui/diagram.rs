@@ -21,8 +21,6 @@ pub struct Diagram {
     pub causal: bool,
     /// Participants without a lane.
     pub hidden: BTreeSet<NodeId>,
-    /// Whether heartbeats are drawn among the messages of requests.
-    pub has_heartbeats: bool,
     /// Whether the causal cone of the selection is hidden.
     pub plain: bool,
     /// The participant whose knowledge is shown; everything else is then dimmed.
@@ -53,8 +51,6 @@ pub enum DiagramChange {
     Causal(bool),
     /// Hides a lane.
     Hide(NodeId),
-    /// Sets whether heartbeats are drawn.
-    Heartbeats(bool),
     /// Shows every lane.
     ShowAll,
     /// Whether a selected event shows its cone.
@@ -134,7 +130,6 @@ impl Diagram {
             DiagramChange::Hide(id) => {
                 self.hidden.insert(id);
             }
-            DiagramChange::Heartbeats(on) => self.has_heartbeats = on,
             DiagramChange::ShowAll => self.hidden.clear(),
             DiagramChange::Cone(on) => self.plain = !on,
             DiagramChange::Knows(id) => self.knows = id,
