@@ -81,7 +81,7 @@ impl Case {
             match copy {
                 Some(copy) => (copy.destroyed, copy.is_final) = ((!holds).then_some(run.step()), is_final),
                 None if holds => {
-                    copies.push(ValueCopy { server, stored: run.step(), destroyed: None, is_final })
+                    copies.push(ValueCopy { server, stored: run.step(), destroyed: None, is_final });
                 }
                 None => {}
             }

@@ -201,7 +201,7 @@ impl Case {
         let States { at_start, boxes, mut labels } = self.states(wanted).await?;
         for (index, count) in scenes.iter().flat_map(|scene| &scene.repeats) {
             labels.entry(*index).and_modify(|label| {
-                *label = format!("{} ×{count}", label.split(" ×").next().unwrap_or_default())
+                *label = format!("{} ×{count}", label.split(" ×").next().unwrap_or_default());
             });
         }
         items.extend(boxes.into_iter().map(|(step, node, it)| Item {
@@ -479,7 +479,8 @@ fn pull_forward(items: &mut [Item]) {
             Part::Wall(_) => (item.scene, of_wall) = (item.scene.min(earliest), item.scene.min(earliest)),
             Part::Receives(_, index) => drop(arrives.insert(*index, item.scene)),
             Part::Sends(_, fan) => {
-                item.scene = fan.iter().filter_map(|it| arrives.get(it).copied()).fold(item.scene, usize::min)
+                item.scene =
+                    fan.iter().filter_map(|it| arrives.get(it).copied()).fold(item.scene, usize::min);
             }
             Part::Shows(..) => {}
         }

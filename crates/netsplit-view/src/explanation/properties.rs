@@ -52,10 +52,13 @@ impl Case {
             return Ok(self.faults_before(outline, verdict));
         }
         self.record(Step(end.0.saturating_sub(SEARCHED)), end).await?;
-        let named =
+        let mut named =
             BTreeSet::from_iter(code::nodes_of(&*self.run, &note).into_iter().filter(|it| !it.is_client()));
         // A liveness property fails at its deadline, whatever happens in that step.
         let is_deadline = self.run.facts().is_liveness(property);
+        let culprit = self.tape.event(end).node.filter(|_| !is_deadline).or(named.first().copied());
+        let leaders = self.two_leaders();
+        named.extend(culprit.iter().chain(leaders.iter().flatten()).filter(|node| !node.is_client()));
         let mut conclusion = if is_deadline { Scene::at(end) } else { self.decision(end) };
         if code::is_script(&*self.run) {
             for change in self.field_changes(property, &named).await? {
@@ -63,6 +66,15 @@ impl Case {
                     scene if change.step == end => conclusion = scene,
                     scene => outline.scenes.push(scene),
                 }
+            }
+            // Where no field has changed, the property is probably about a client.
+            let waiting = self
+                .run
+                .history()
+                .iter()
+                .find(|row| row.invoked.step <= end && row.returned_by(end).is_none());
+            if let Some(row) = waiting.filter(|_| outline.scenes.is_empty()) {
+                outline.scenes.push(self.in_brief(row));
             }
             outline.scenes.extend(self.overtaken(end).filter(|_| !is_deadline));
             let mut servers = self.servers_in(outline.scenes.iter().chain([&conclusion]));
@@ -86,8 +98,9 @@ impl Case {
             outline.is_partial = outline.scenes.is_empty() && conclusion.missing.is_empty();
         }
         conclusion.say(verdict);
-        conclusion.sentences.extend(self.two_leaders());
-        let culprit = self.tape.event(end).node.filter(|_| !is_deadline).or(named.first().copied());
+        conclusion
+            .sentences
+            .extend(leaders.map(|it| say!("There are two leaders: {servers}.", servers = listed(it))));
         let mark = Change::Mark(TextStyle::Alarm.of(say!("violation")));
         conclusion.marks.extend(culprit.map(|node| (end, node, mark)));
         self.add_faults(&mut outline, conclusion, &named);
@@ -142,13 +155,13 @@ impl Case {
         self.missing(earlier.get(..1)?, step..=step, None)
     }
 
-    fn two_leaders(&self) -> Option<String> {
+    /// The two servers that lead at the end, if one of them has just begun to.
+    fn two_leaders(&self) -> Option<Vec<NodeId>> {
         let is_up = |server: &NodeId| self.run.status_at(*server, self.end).0 != Status::Crashed;
         let leaders = self.run.topology().servers().filter(is_up);
         let leaders = Vec::from_iter(leaders.filter(|server| self.leads_since(*server, self.end).is_some()));
         let is_news = leaders.iter().any(|server| self.leads_since(*server, self.end) == Some(self.end));
-        (leaders.len() == 2 && is_news)
-            .then(|| say!("There are two leaders: {servers}.", servers = listed(leaders)))
+        (leaders.len() == 2 && is_news).then_some(leaders)
     }
 
     /// What a node has done in a step, and what has led to it.
@@ -230,8 +243,9 @@ impl Case {
         });
         let mut ranked = Vec::from_iter(ranked);
         ranked.sort_by_key(|(rank, _)| *rank);
-        let count =
-            MOST_EVENTS + usize::from(ranked.first().is_some_and(|(_, change)| change.step == self.end));
+        // If the violation names the servers that disagree, the others are bystanders.
+        let earlier = if named.len() < 2 { MOST_EVENTS } else { MOST_EVENTS.min(named.len()) };
+        let count = earlier + usize::from(ranked.first().is_some_and(|(_, change)| change.step == self.end));
         Ok(ranked.into_iter().take(count).map(|(_, change)| change).collect())
     }
 
@@ -246,7 +260,9 @@ impl Case {
                 fields = Vec::from_iter(fields).join(", ")
             ));
         }
-        let labels = fields.iter().map(|(name, value)| format!("{name} {value}"));
+        // A role has its own box.
+        let labels =
+            fields.iter().filter(|(name, _)| *name != "role").map(|(name, value)| format!("{name} {value}"));
         let labels = labels.filter(|label| label.chars().count() <= LONGEST_BOX).take(2);
         let cells = Vec::from_iter(labels.map(|label| Cell { label, ..Cell::default() }));
         scene.marks.extend((!cells.is_empty()).then_some((
@@ -277,7 +293,10 @@ impl Case {
             let (Some(&crash), Some(&restart)) = (outage.steps.first(), outage.steps.last()) else {
                 continue;
             };
-            let Some(node) = self.tape.event(restart).node.filter(|_| crash < restart) else { continue };
+            let Some(node) = self.tape.event(restart).node.filter(|_| crash < restart) else {
+                scenes.push(outage);
+                continue;
+            };
             self.go(Step(crash.0 - 1)).await?;
             let mut lost = self.run.node(node).fields;
             self.go(restart).await?;
@@ -288,7 +307,7 @@ impl Case {
                 .take(MOST_EVENTS)
                 .map(|it| format!("{} = {}", it.name, shortened(&it.value, LONGEST_VALUE)));
             let fields = Vec::from_iter(lost).join(", ");
-            let mut scene = Scene { at: restart, ..outage };
+            let mut scene = outage;
             scene.sentences.extend(
                 (!fields.is_empty())
                     .then(|| say!("{server} no longer has {value}.", server = node, value = fields)),
@@ -320,7 +339,15 @@ impl Case {
             self.tape.find(period.clone(), |it| it.is_blocked() && it.is_between_servers() && matters(it));
         let is_drawn = |index| scenes().any(|scene| scene.messages.contains(&index));
         for _ in 0..1 + usize::from(is_script) {
-            let Some(first) = lost.first().map(|index| self.tape.messages[*index]) else { break };
+            // What the named servers have missed goes first, and then the latest fault that has cost anything.
+            let mut firsts = BTreeMap::new();
+            for flight in lost.iter().map(|index| self.tape.messages[*index]) {
+                firsts.entry((named.contains(&flight.to()), flight.hindrance(self.end))).or_insert(flight);
+            }
+            let Some((_, first)) = firsts.into_iter().max_by_key(|((is_named, _), it)| (*is_named, it.sent))
+            else {
+                break;
+            };
             let fan = lost
                 .iter()
                 .copied()

@@ -287,7 +287,8 @@ impl Case {
         scene.messages.extend(round);
         scene.at = scene.at.max(row.invoked.step);
         let stopped = self.outages(&BTreeSet::from([worker]), row.invoked.step..=end).pop();
-        let server = lost.first().map_or(worker, |index| self.tape.messages[*index].from());
+        let sender = lost.first().map(|index| &self.tape.messages[*index]).filter(|it| it.to() != worker);
+        let server = sender.map_or(worker, Flight::from);
         match stopped {
             Some(stopped) => scene.append(stopped),
             None => scene.sentences.extend(self.reach_of(server, end).await?),
@@ -313,14 +314,20 @@ impl Case {
         scenes
     }
 
-    /// For each server, the last message to it that a server has sent by a step, if that was lost.
+    /// The last message on each of a server's links by a step, if that was lost. Those that it has sent go first.
     fn last_losses(&self, server: NodeId, by: Step) -> Vec<MessageIndex> {
-        let is_decided = |it: &Flight| it.is_blocked() || it.handled_by(by).is_some();
-        let sent = self
+        let is_decided =
+            |it: &Flight| it.is_between_servers() && (it.is_blocked() || it.handled_by(by).is_some());
+        let own = self
             .tape
-            .find(self.tape.first()..=by, |it| it.from() == server && !it.to().is_client() && is_decided(it));
-        let last = BTreeMap::from_iter(sent.into_iter().map(|index| (self.tape.messages[index].to(), index)));
-        last.into_values().filter(|index| self.tape.messages[*index].is_blocked()).collect()
+            .find(self.tape.first()..=by, |it| is_decided(it) && [it.from(), it.to()].contains(&server));
+        let last =
+            BTreeMap::from_iter(own.into_iter().map(|index| (self.tape.messages[index].id.link, index)));
+        let lost = last.into_values().filter(|index| self.tape.messages[*index].is_blocked());
+        let (sent, mut missed): (Vec<_>, Vec<_>) =
+            lost.partition(|index| self.tape.messages[*index].from() == server);
+        missed.sort_unstable();
+        if sent.is_empty() { Vec::from_iter(missed.pop()) } else { sent }
     }
 
     /// Whom a server can reach after a step, unless that is everybody, and what they can do together.
