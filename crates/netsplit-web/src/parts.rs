@@ -44,7 +44,7 @@ use crate::state::drafts;
 use crate::state::judging::{LiveResults, Searched};
 use crate::state::layout::Layout;
 use crate::state::model::import::Import;
-use crate::state::model::sequence::{self, OpenSequence, StudentsCopy};
+use crate::state::model::sequence::{self, OpenSequence};
 use crate::state::model::teaching::change::LessonChange;
 use crate::state::model::teaching::goal_progress::Goals;
 use crate::state::model::teaching::own_lesson;
@@ -135,8 +135,6 @@ parts! {
         apply: fn(&mut Model, &Msg) -> Option<Effects> = Model::apply_to_sequence,
         follow_lesson: fn(&mut Model) = Model::follow_lesson,
         tick: fn(&mut Model, f64) -> Option<Effects> = Model::tick_sequence,
-        fragment: fn(&OpenSequence, &Model, &Position) -> String = OpenSequence::fragment,
-        students_copy: fn(&OpenSequence) -> Option<Result<StudentsCopy, String>> = OpenSequence::students_copy,
         head: fn(&Model, &OpenSequence) -> Html = stage::sequence_line::line,
         picture: fn(&StageProps, &StageController) -> Html = stage::sequence_picture::picture,
         transport: fn(&AppHandle, &Model, &OpenSequence) -> Html = transport::lines::transport,

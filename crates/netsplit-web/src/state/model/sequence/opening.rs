@@ -11,7 +11,6 @@ use netsplit_scenarios::sequence::{self, Draft, Mistake, clean, examples, link};
 use netsplit_words::say;
 
 use super::{OpenSequence, Version};
-use crate::parts::SEQUENCES;
 use crate::state::model::{Effects, Model};
 use crate::state::msg::{Dialog, Frame, Origin};
 use crate::state::wall_lines::with_wall_lines;
@@ -114,7 +113,7 @@ impl Model {
 
     /// What students get in place of a text that has `show question`, or why it has no question.
     pub fn students_copy(&self) -> Option<Result<StudentsCopy, String>> {
-        (SEQUENCES.get().ok()?.students_copy)(self.sequence()?)
+        self.sequence()?.students_copy()
     }
 }
 
@@ -133,7 +132,7 @@ pub(crate) fn refused(refusal: &Mistake) -> String {
 }
 
 impl OpenSequence {
-    pub(crate) fn students_copy(&self) -> Option<Result<StudentsCopy, String>> {
+    fn students_copy(&self) -> Option<Result<StudentsCopy, String>> {
         let copy = |question: Draft| StudentsCopy {
             fragment: link::fragment(question.text(), None),
             title: question.title().unwrap_or(say!("Question")).to_owned(),

@@ -18,7 +18,6 @@ use netsplit_view::causality::divergence::{self, Comparison, Named};
 use netsplit_view::format;
 use netsplit_words::say;
 
-use crate::parts::SEQUENCES;
 use crate::state::judging::LiveResults;
 use crate::state::lab::turn_flaw;
 use crate::state::model::{Address, Effects, Model};
@@ -136,8 +135,8 @@ impl Model {
         if let Some(item) = self.shown_sites() {
             return ["#sites=", item].concat();
         }
-        if let (Some(sequence), Ok(part)) = (self.sequence(), SEQUENCES.get()) {
-            return (part.fragment)(sequence, self, position);
+        if let Some(sequence) = self.sequence() {
+            return sequence.fragment(self, position);
         }
         let first = self.sides.side(Side::First);
         let (record, unknown) = (first.record(), first.unknown());
