@@ -31,11 +31,8 @@ async fn a_pasted_election_fails_by_itself_is_shared_and_holds_once_it_is_fixed(
         page.until("nothing is searched before an edit", "button(/^Test it with faults$/)").await;
         paste(&page, ELECTION).await;
         page.click("button(/^The search found a failing run: show me$/)").await;
-        page.until(
-            "the story ends in the failure",
-            &format!("/is violated/.test(all('.story h3')[0]?.textContent)"),
-        )
-        .await;
+        page.until("the story ends in the failure", "/is violated/.test(all('.story h3')[0]?.textContent)")
+            .await;
         page.until(
             "so does the run",
             "document.querySelector('.stage-verdicts .correctness > [data-status=failed]')",

@@ -102,7 +102,7 @@ async fn a_logo_is_no_figure_and_its_link_is_followed() {
             .with_page("/other.html", format!("{HEAD}<p id=other>Other</p>"));
         let logo = "<img src=logo.svg alt=Logo title=Netsplit width=100 height=100>";
         let page = &article(story, site, &format!("<a href=other.html>{logo}</a>{logo}")).await;
-        assert_eq!(page.at_rest("all('[role=button]').length").await, 0);
+        assert_eq!(page.at_rest("[all('[role=button]').length]").await[0], 0);
         page.tap("all('a img')[0]").await;
         page.until("the link is followed", "all('#other').length === 1").await;
     })

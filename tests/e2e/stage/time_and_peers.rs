@@ -60,7 +60,9 @@ async fn without_commit_wait_a_later_transaction_gets_an_earlier_time() {
         assert_eq!(page.look(&says("/violated at/")).await, false);
         page.play().await;
         page.until("the order is wrong", &says("/gives a later transaction an earlier time/")).await;
-        page.until("the clients see it", &says("/Not linearizable/")).await;
+        page.until("a read is stale", "all('.client-last').some((it) => /stale/.test(it.textContent))").await;
+        page.click("all('.outcome[data-why]')[0]").await;
+        page.until("the clients see it", "/Not linearizable/.test(all('.findings')[0]?.textContent)").await;
         page.picture("commit-wait").await;
     })
     .await;
