@@ -115,10 +115,10 @@ fn witness_is_there(run: &dyn Run, subject: &Subject, story: &Story, context: &s
             }
         }
         Subject::Inconsistency(_) | Subject::StaleRead => {
-            has(&|event| event.change == Change::Ends(Ending::Wrong))
+            has(&|event| event.change == Change::Ends(Ending::Wrong));
         }
         Subject::Request(invoked) => {
-            has(&|event| (event.at.step, &event.change) == (*invoked, &Change::Begins))
+            has(&|event| (event.at.step, &event.change) == (*invoked, &Change::Begins));
         }
         Subject::LostWrite | Subject::Outage => has(&|event| event.change == Change::Begins),
         Subject::State(_) => {}
@@ -215,7 +215,7 @@ fn random_walls_and_crashes_in_the_labs_are_explained() {
             [Intervention::Crash(server, CrashKind::LoseUnsynced), Intervention::RemoveWall(WallId(1))]
         {
             go_on(&mut *run, &mut random);
-            if random.next_u64() % 2 == 0 {
+            if random.next_u64().is_multiple_of(2) {
                 run.intervene(fault).unwrap();
             }
         }

@@ -36,8 +36,7 @@ fn setting(name: &str) -> Option<u64> {
 }
 
 fn search_for(record: &RunRecord, seed: u64) -> Search {
-    let mut options = Options::default();
-    options.seed = seed;
+    let options = Options { seed, ..Options::default() };
     Search::new(record, &options).expect("the search starts")
 }
 

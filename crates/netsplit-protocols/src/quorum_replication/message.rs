@@ -265,7 +265,7 @@ impl Encode for Message {
             Self::Poll(barrier) => (escape(2), barrier).encode(out),
             Self::Ready(barrier) => (escape(3), barrier).encode(out),
             Self::Relay { write, coordinator, others } => {
-                (escape(4), write, (coordinator, others)).encode(out)
+                (escape(4), write, (coordinator, others)).encode(out);
             }
         }
     }

@@ -73,8 +73,7 @@ impl Server {
                     key: job.key,
                     object: newest.clone(),
                     hint: None,
-                })
-                .into(),
+                }),
             );
         }
         self.store(id, job.key, newest, ctx);

@@ -89,7 +89,7 @@ impl Server {
             Message::ClientReply(_) => {}
             Message::InstallSnapshot(term, chunk) => self.on_install_snapshot(from, term, &chunk, ctx),
             Message::InstallSnapshotReply(term, receipt) => {
-                self.on_install_snapshot_reply(from, term, receipt, ctx)
+                self.on_install_snapshot_reply(from, term, receipt, ctx);
             }
             Message::TimeoutNow(term) => self.on_timeout_now(from, term, ctx),
             Message::SuccessorRequestVote(term, request) => {

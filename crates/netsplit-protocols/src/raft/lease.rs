@@ -23,7 +23,7 @@ pub struct Lease {
 /// The length of a lease: the minimum over all servers, since any of them may start an election or cast the
 /// deciding vote.
 pub(super) fn shortest_lease(ctx: &Context<'_>) -> SimDuration {
-    ctx.server_configs().map(|config| config.lease()).min().unwrap_or_default()
+    ctx.server_configs().map(super::config::Config::lease).min().unwrap_or_default()
 }
 
 impl Lease {

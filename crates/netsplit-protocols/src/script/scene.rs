@@ -16,14 +16,12 @@ use crate::kit::prelude::*;
 pub(super) fn of(world: &World<Scripted>, event: Rc<Data>) -> Scene {
     let servers = || world.topology().servers();
     let disk = |id| world.durable(id).0.iter().map(|(field, value)| (*field, Rc::clone(value))).collect();
-    let mut scene = Scene::default();
-    scene.states = servers().map(|id| Some(Rc::clone(&world.server(id)?.state))).collect();
-    scene.now = (world.now().0 / 1_000_000) as i64;
-    scene.event = event;
-    if world.config().script.reads_disks() {
-        scene.disks = servers().map(disk).collect();
+    Scene {
+        states: servers().map(|id| Some(Rc::clone(&world.server(id)?.state))).collect(),
+        disks: if world.config().script.reads_disks() { servers().map(disk).collect() } else { Vec::new() },
+        event,
+        now: (world.now().0 / 1_000_000) as i64,
     }
-    scene
 }
 
 /// An event of this kind in which nothing was sent.

@@ -39,8 +39,7 @@ impl System {
         let topology = Map::parse(map).unwrap().topology();
         let mut setup = Plan::<Services, ServiceProperties>::new(topology.servers).seed(seed).setup;
         setup.clients = vec![idle(None); topology.clients.into()];
-        let mut extension = Extension::default();
-        extension.map = Some(Embedded::new(map));
+        let mut extension = Extension { map: Some(Embedded::new(map)), ..Extension::default() };
         if rate > 0.0 {
             let mut users = Users::new(C1, Rate::new(rate).unwrap(), &Mix::uniform(5, 500_000));
             users.ramp = Some(Ramp::new(Rate::default(), SimTime::from_millis(10_000), SimDuration(1)));

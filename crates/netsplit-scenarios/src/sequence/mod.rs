@@ -231,7 +231,7 @@ pub fn results_of(record: &RunRecord) -> Option<Vec<LineResult>> {
         played.record.script == record.script && played.record.scenario.is_same_experiment(&record.scenario)
     };
     let played = play(text).ok().filter(is_same);
-    Some(played.or_else(|| in_english(|| play_as_saved(&text, &record.scenario)).filter(is_same))?.lines)
+    Some(played.or_else(|| in_english(|| play_as_saved(text, &record.scenario)).filter(is_same))?.lines)
 }
 
 /// Plays a text with the script and the textbook's settings of a saved scenario, which a later release may have corrected.

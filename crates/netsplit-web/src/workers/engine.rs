@@ -96,8 +96,7 @@ mod tests {
     /// Returns the page's search, and an engine that was prepared from the page's message.
     fn both_sides() -> (Search, Engine) {
         let record = RunRecord::from_json(r#"{ "schema": 1, "nodes": 3 }"#).unwrap();
-        let mut options = Options::default();
-        options.seed = u64::MAX;
+        let options = Options { seed: u64::MAX, ..Options::default() };
         let request: Value =
             serde_json::from_str(&JobRequest::search(&record, &options).message(1, None)).unwrap();
         let mut engine = Engine::default();

@@ -94,8 +94,7 @@ fn random_faults_almost_always_miss_the_forgotten_vote() {
 #[test]
 fn the_search_finds_the_second_vote_and_the_second_leader() {
     for want in [None, Some("election-safety")] {
-        let mut options = Options::default();
-        options.want = want.map(str::to_owned);
+        let options = Options { want: want.map(str::to_owned), ..Options::default() };
         assert_meets(&found(&run_of("twice"), &options), "twice");
     }
 }

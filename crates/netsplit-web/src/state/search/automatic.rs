@@ -48,7 +48,5 @@ pub fn job(model: &Model, subject: Rc<RunRecord>) -> Job {
 
 /// Any failure under the faults that the protocol tolerates, within the page's locks.
 pub fn default_options(model: &Model, subject: &RunRecord) -> Options {
-    let mut options = Options::default();
-    options.nodes = model.closed(Lock::Scenario).map(|_| subject.scenario.nodes);
-    options
+    Options { nodes: model.closed(Lock::Scenario).map(|_| subject.scenario.nodes), ..Options::default() }
 }
