@@ -32,7 +32,7 @@ const STYLE: &str = concat!(
 const PATIENCE_MS: f64 = 60_000.0;
 
 /// The application. It fills the window, so there is one at a time.
-pub struct Page {
+pub(crate) struct Page {
     root: Element,
     style: Element,
     app: Option<AppHandle<App>>,
@@ -40,7 +40,7 @@ pub struct Page {
 
 impl Page {
     /// Mounts the application with this query and fragment.
-    pub async fn open(suffix: &str) -> Self {
+    pub(crate) async fn open(suffix: &str) -> Self {
         let history = web_sys::window().and_then(|window| window.history().ok()).expect("there is a window");
         let url = address::page() + suffix;
         history.replace_state_with_url(&JsValue::NULL, "", Some(&url)).expect("it has the same origin");
@@ -54,7 +54,7 @@ impl Page {
     }
 
     /// Closes the application, and opens a new one from the link that *Share* shows.
-    pub async fn reopen_from_link(self) -> Self {
+    pub(crate) async fn reopen_from_link(self) -> Self {
         self.click(".bar .primary");
         self.until("the dialog opens", || self.has(".share-link input")).await;
         let link = self.element(".share-link input").unchecked_into::<HtmlInputElement>().value();
@@ -62,30 +62,30 @@ impl Page {
         Self::open(&link[link.find('#').expect("a link has a fragment")..]).await
     }
 
-    pub fn has(&self, selector: &str) -> bool {
+    pub(crate) fn has(&self, selector: &str) -> bool {
         self.find(selector).is_some()
     }
 
     /// An attribute of the element that holds the stage.
-    pub fn shows(&self, name: &str) -> String {
+    pub(crate) fn shows(&self, name: &str) -> String {
         self.element("main").get_attribute(name).unwrap_or_default()
     }
 
-    pub fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         self.root.text_content().unwrap_or_default()
     }
 
     /// The text of an element; empty if there is none.
-    pub fn text_of(&self, selector: &str) -> String {
+    pub(crate) fn text_of(&self, selector: &str) -> String {
         self.find(selector).and_then(|element| element.text_content()).unwrap_or_default()
     }
 
-    pub fn click(&self, selector: &str) {
+    pub(crate) fn click(&self, selector: &str) {
         self.element(selector).unchecked_into::<HtmlElement>().click();
     }
 
     /// The centre of an element in the window, once the stage has learnt its size and was drawn again.
-    pub async fn centre(&self, selector: &str) -> Point {
+    pub(crate) async fn centre(&self, selector: &str) -> Point {
         for _ in 0..3 {
             next_frame().await;
         }
@@ -94,7 +94,7 @@ impl Page {
     }
 
     /// Presses, moves and releases the pointer. Each event goes to the element that is visible at its position.
-    pub async fn drag(&self, from: Point, to: Point) {
+    pub(crate) async fn drag(&self, from: Point, to: Point) {
         let halfway = Point::new(from.x.midpoint(to.x), from.y.midpoint(to.y));
         for (name, at) in
             [("pointerdown", from), ("pointermove", halfway), ("pointermove", to), ("pointerup", to)]
@@ -112,7 +112,7 @@ impl Page {
         }
     }
 
-    pub async fn until(&self, what: &str, holds: impl Fn() -> bool) {
+    pub(crate) async fn until(&self, what: &str, holds: impl Fn() -> bool) {
         let deadline = frame::clock() + PATIENCE_MS;
         while !holds() {
             assert!(frame::clock() < deadline, "waited in vain until {what}; the page says: {}", self.text());
