@@ -248,22 +248,64 @@ for (const [first, second] of /** @type {const} */ ([['laptop', 'phone'], ['phon
     const { browsers, tabs, work, visit, result } = await onTwoDevices();
     await work(first, { goal1: 'met', goal2: 'met' }).then(() => browsers[first].close(tabs[first]));
     await work(second, { why: 'Mine.' });
-    assert.equal(result().score, '66.67');
+    // The laptop has the lease, so the points of the phone wait for the next visit.
+    assert.equal(result().score, first === 'laptop' ? '66.67' : undefined);
     await browsers[second].close(tabs[second]);
     const all = { goal1: 'met', goal2: 'met', why: 'Mine.' };
     assert.deepEqual([await visit(), result()], [all, { score: '66.67', status: 'incomplete', work: all }]);
   });
 
   test(`the next visit adds the points of the ${second} to those of the ${first}`, async () => {
-    const { work, visit, result } = await onTwoDevices();
+    const { browsers, work, visit, result } = await onTwoDevices();
     await work(first, { goal1: 'met', goal2: 'met' });
     await work(second, { goal3: 'met' });
-    assert.deepEqual([await visit(), result().score], [ALL_GOALS, '100']);
+    assert.deepEqual([await visit(browsers.laptop), result().score], [ALL_GOALS, '100']);
+  });
+
+  test(`a point on the ${second} does not lower the score of the ${first}`, async () => {
+    const { work, result } = await onTwoDevices();
+    await work(first, { goal1: 'met', goal2: 'met' });
+    const before = Number(result().score ?? 0);
+    await work(second, { goal3: 'met' });
+    assert.ok(Number(result().score) >= before, `${before} has become ${result().score}`);
   });
 }
 
+test('points that must wait for the other device are announced, and arrive with the next visit', async () => {
+  const { browsers, tabs, work, visit, result } = await onTwoDevices();
+  await work('phone', { goal1: 'met' });
+  assert.deepEqual([tabs.laptop.warning, tabs.phone.warning], [undefined, 'points_delayed']);
+  await browsers.laptop.close(tabs.laptop);
+  await visit(browsers.phone);
+  assert.equal(result().score, '33.33');
+});
+
+test('a device that has slept loses the score to another, and does not lower it when it wakes', async () => {
+  const { browsers, tabs, work, visit, result } = await onTwoDevices();
+  for (const browser of Object.values(browsers)) await browser.wait(2 * 3_600_000);
+  tabs.phone = await browsers.phone.open('ada');
+  await work('phone', { goal1: 'met', goal2: 'met' });
+  await work('laptop', { goal3: 'met' });
+  assert.deepEqual([result().score, tabs.laptop.warning], ['66.67', 'points_delayed']);
+  await visit(browsers.phone);
+  assert.equal(result().score, '100');
+});
+
+test('a student who keeps working keeps the lease', async () => {
+  const { browser, result } = setUp();
+  const tab = await browser.open('ada');
+  for (const goal of GOALS) await browser.wait(3_000_000).then(() => tab.do({ [goal]: 'met' }));
+  assert.deepEqual([result().score, tab.hasWarned], ['100', false]);
+});
+
+test('the single point of an exercise needs no lease', async () => {
+  const { tabs, result } = await onTwoDevices();
+  await tabs.phone.reportCode('right', true);
+  assert.deepEqual([result().score, tabs.phone.warning], ['100', undefined]);
+});
+
 test('a device that sends everything again does not send its old score', async () => {
-  const { browsers, work, result } = await onTwoDevices();
+  const { browsers, work, result } = await onTwoDevices({ hasObjectives: false });
   await work('laptop', { goal1: 'met' });
   await work('phone', { goal2: 'met', goal3: 'met' });
   await browsers.laptop.connect('offline');
@@ -273,7 +315,7 @@ test('a device that sends everything again does not send its old score', async (
 });
 
 test('a score does not replace a higher one that the platform shows', async () => {
-  const { work, result } = await onTwoDevices({ hasLiveScore: true });
+  const { work, result } = await onTwoDevices({ hasLiveScore: true, hasObjectives: false });
   await work('laptop', { goal1: 'met', goal2: 'met' });
   await work('phone', { goal3: 'met' });
   assert.equal(result().score, '66.67');
@@ -304,9 +346,11 @@ test('a browser keeps its place on the platform until its last tab has closed', 
 });
 
 test('an attempt that the second device has completed is reviewed whole', async () => {
-  const { browsers, work, result } = await onTwoDevices();
+  const { browsers, tabs, work, visit, result } = await onTwoDevices();
   await work('laptop', { why: 'Mine.' });
   await work('phone', { ...ALL_GOALS, step: 'last' });
+  assert.equal(result().status, 'incomplete', 'a review could not send the score');
+  await browsers.laptop.close(tabs.laptop).then(() => visit(browsers.phone));
   assert.deepEqual([result().score, result().status], ['100', 'completed']);
   for (const browser of Object.values(browsers)) {
     const review = await browser.open('ada');
@@ -314,15 +358,18 @@ test('an attempt that the second device has completed is reviewed whole', async 
   }
 });
 
-test('random visits on two devices lose no work', async () => {
+test('random visits on two devices lose no work, and never lower the score', async () => {
   for (let seed = 1; seed <= SEEDS / 4; seed++) {
-    const { browsers, tabs, work, visit, result } = await onTwoDevices();
+    const { platform, browsers, tabs, work, visit, result } = await onTwoDevices();
     const pick = picker(seed);
     /** @type {Record<string, string>} */
     const done = {};
+    let best = 0;
     for (let step = 0; step < STEPS / 2; step++) {
       const device = pick(/** @type {const} */ (['laptop', 'phone']));
       const browser = browsers[device];
+      const pause = pick([0, 0, 0, 1_800_000, 7_200_000]);
+      for (const each of Object.values(browsers)) await each.wait(pause);
       if (pick([true, false, false])) {
         await (pick([true, false]) ? browser.close(tabs[device]) : browser.kill(tabs[device]));
         tabs[device] = await browser.open('ada');
@@ -333,8 +380,13 @@ test('random visits on two devices lose no work', async () => {
       const change = pick([{ [pick(GOALS)]: 'met' }, { [device === 'laptop' ? 'why' : 'how']: `Answer ${step}.` }]);
       await work(device, change);
       Object.assign(done, change);
+      const score = Number(result().score ?? 0);
+      assert.ok(score >= best, `seed ${seed}, step ${step}: ${best} has become ${score}`);
+      best = score;
     }
-    assert.deepEqual(await visit(), done, `seed ${seed}`);
+    const later = new Browser(platform);
+    await later.wait(browsers.laptop.now + 7_200_000);
+    assert.deepEqual(await visit(later), done, `seed ${seed}`);
     assert.equal(Number(result().score).toFixed(2), ((100 * GOALS.filter((goal) => done[goal]).length) / GOALS.length).toFixed(2));
   }
 });

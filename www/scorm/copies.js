@@ -6,6 +6,10 @@
 const DATABASE_MS = 3000;
 /** A platform's page starts its package within this time. */
 const LAUNCH_MS = 60_000;
+/** Each commit renews the lease on the score for this time. */
+const LEASE_MS = 3_600_000;
+/** The clocks of a student's devices differ by less than this. */
+const SKEW_MS = 300_000;
 
 function randomId() {
   return crypto.getRandomValues(new Uint32Array(2)).join('-');
@@ -128,10 +132,11 @@ class Attempt {
    */
   valuesOf(copy) {
     const { id, revision, work, interactions } = copy;
-    // Another device may have stored a higher score since, so only a rise is sent, or a score that cannot be beaten.
-    const score = (copy.score ?? 0) > (copy.storedScore ?? 0) || copy.score === 100 ? copy.score : undefined;
-    if (copy.confirmed && replacementsInDoubt(copy).length > 0) return { ...copy.confirmed.values, score };
-    const shared = { score, interactions, isComplete: isComplete(copy) };
+    // A platform without objectives keeps no lease, so only a rise is sent, or a score that cannot be beaten.
+    const score = mayScore(copy) && (hasNewPoints(copy) || copy.score === 100) ? copy.score : undefined;
+    const lease = hasLease(copy) ? { id, until: Date.now() + LEASE_MS } : undefined;
+    if (copy.confirmed && replacementsInDoubt(copy).length > 0) return { ...copy.confirmed.values, score, lease };
+    const shared = { score, lease, interactions, isComplete: isComplete(copy) };
     // Until the page has merged the platform's spare, that is the only place that has its work.
     const spare = copy.unmerged.length > 0 ? {} : { base: copy.nextBase, work: copy.isSecond ? work : undefined };
     if (copy.isSecond) return { ...shared, spare, location: '', work: '' };
@@ -145,11 +150,44 @@ function emptyCopy() {
 }
 
 /**
- * This status ends the attempt, so a student who has every point but has not read to the end does not get it.
+ * A lease that has expired is not renewed, since another device may have taken it unseen.
+ * @param {Copy} copy
+ */
+function hasLease(copy) {
+  return Date.now() < (copy.leaseUntil ?? 0);
+}
+
+/**
+ * Whether no other device can write a different score. With a single point, there is only one score to write.
+ * @param {Copy} copy
+ */
+function mayScore(copy) {
+  return hasLease(copy) || copy.hasSinglePoint === true || copy.storedScore === 100;
+}
+
+/** @param {Copy} copy */
+function hasNewPoints(copy) {
+  return (copy.score ?? 0) > (copy.storedScore ?? 0);
+}
+
+/**
+ * Takes the lease at a launch, unless another device had it when the platform read its values.
+ * @param {Copy} copy
+ * @param {Platform} platform
+ */
+function takeLease(copy, { stored: { lease }, loadedAt }) {
+  const isFree = !lease || lease.id === copy.id || lease.until + SKEW_MS < loadedAt;
+  // Other devices do not know of it before a commit has arrived, and that renews it.
+  copy.leaseUntil = isFree ? Date.now() + LAUNCH_MS : undefined;
+}
+
+/**
+ * This status ends the attempt, so a student who has every point but has not read to the end does not get it. Nor does
+ * it come before the score.
  * @param {Copy} copy
  */
 function isComplete(copy) {
-  return copy.score === 100 && copy.hasReachedEnd === true;
+  return copy.score === 100 && copy.hasReachedEnd === true && mayScore(copy);
 }
 
 /** @param {Copy} copy */
@@ -222,6 +260,7 @@ function record(copy, { points, work, at_end, interactions = [] }, isCurrent) {
   const summary = () => JSON.stringify([copy.work, copy.unmerged.length, copy.score, copy.hasReachedEnd, copy.interactions, copy.answers]);
   const before = summary();
   copy.score = Math.max(copy.score ?? 0, Math.round((10_000 * points[0]) / points[1]) / 100);
+  copy.hasSinglePoint = points[1] === 1;
   copy.hasReachedEnd ||= at_end;
   if (isCurrent) {
     copy.work = work ?? copy.work;

@@ -3,6 +3,9 @@
 // A tab sees the values of its launch, and the last write of each value wins. So two devices that are open at once
 // must write different values. The first is the *holder* of `suspend_data`, and the second writes the *spare*. The name
 // of the holder and the spare are in the ids of objectives, since SCORM 1.2 has no other texts to replace and read back.
+//
+// The score has no spare, and a device cannot see what another has written into it. So only the device with the
+// *lease* writes it. A lease expires, because a tab may end without releasing it.
 'use strict';
 
 /** The longest response of an interaction that every platform takes. */
@@ -13,8 +16,8 @@ const PROBE_MS = 10_000;
 const PIECE_LENGTH = 241;
 /** So many ids hold as much as `suspend_data`. */
 const PIECES = 17;
-/** The objectives at which the holder's id and the two texts of the spare begin. */
-const [HOLDER, SPARE_BASE, SPARE_WORK] = [0, 1, 1 + PIECES];
+/** The objectives at which the holder's id, the lease and the two texts of the spare begin. */
+const [HOLDER, LEASE, SPARE_BASE, SPARE_WORK] = [0, 1, 2, 2 + PIECES];
 
 class Platform {
   #host = Platform.#find(window) ?? Platform.#find(window.opener) ?? Platform.#find(window.top?.opener);
@@ -38,6 +41,7 @@ class Platform {
     isComplete: ['completed', 'passed'].includes(this.#get('cmi.core.lesson_status')),
     interactions: [],
     holder: this.#piece(HOLDER).split('|')[0],
+    lease: this.#lease(),
     spare: { base: this.#text(SPARE_BASE), work: this.#text(SPARE_WORK) },
   };
 
@@ -116,6 +120,11 @@ class Platform {
     this.#setPiece(HOLDER, '');
   }
 
+  /** Lets the next device write the score. */
+  releaseScore() {
+    this.#setLease('');
+  }
+
   finish() {
     this.#api?.LMSFinish('');
     this.#api = undefined;
@@ -126,9 +135,10 @@ class Platform {
    * @param {Stored} values
    * @param {string} padding It is added to each text.
    */
-  #setAll({ location, work, score, isComplete, interactions, holder, spare }, padding) {
+  #setAll({ location, work, score, isComplete, interactions, holder, lease, spare }, padding) {
     // It differs each time, since another tab may have released it unseen.
     if (holder) this.#setPiece(HOLDER, `${holder}|${randomId()}`);
+    if (lease) this.#setLease(`${lease.id}|${lease.until}|${randomId()}`);
     const results = [
       !work || this.#set('cmi.suspend_data', work + padding),
       !spare || this.#setSpare(spare, padding),
@@ -168,15 +178,28 @@ class Platform {
     return Math.round(100 * Number(this.#get('cmi.core.score.raw'))) / 100;
   }
 
+  /** @returns {Lease | undefined} */
+  #lease() {
+    const [id, until] = this.#piece(LEASE).split('|');
+    return id ? { id, until: Number(until) } : undefined;
+  }
+
+  /**
+   * Objectives are set in order. One that stays as it is will not be sent.
+   * @param {string} text
+   */
+  #setLease(text) {
+    return this.#setPiece(HOLDER, this.#piece(HOLDER)) && this.#setPiece(LEASE, text);
+  }
+
   /**
    * @param {Partial<Spare>} spare
    * @param {string} padding
    */
   #setSpare({ base, work }, padding) {
     if (base === undefined && work === undefined) return true;
-    // Objectives are set in order. One that stays as it is will not be sent.
     return (
-      this.#setPiece(HOLDER, this.#piece(HOLDER)) &&
+      this.#setLease(this.#piece(LEASE)) &&
       this.#setText(SPARE_BASE, base ?? this.#text(SPARE_BASE), base === undefined ? '' : padding) &&
       (work === undefined || this.#setText(SPARE_WORK, work, padding))
     );

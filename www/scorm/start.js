@@ -5,7 +5,7 @@
 /** A commit is a request to the platform's server, so typing causes at most one in this time. */
 const COMMIT_MS = 1000;
 const RETRY_MS = 5000;
-/** What a tab tells the others when it has let other devices have `suspend_data`. */
+/** What a tab tells the others when it has let other devices have `suspend_data` or the score. */
 const RELEASED = 'released';
 const TAB = randomId();
 
@@ -74,6 +74,7 @@ async function openAttempt() {
     await resolveDoubt(platform.stored.work);
     copy = await attempt.update((it) => {
       adopt(it, platform.stored);
+      takeLease(it, platform);
       // This tab's platform has just read the values, so it knows which of them to send.
       if (it.hasArrived) it.sender = TAB;
     });
@@ -152,9 +153,10 @@ function giveState(state) {
 
 /**
  * With a code, the page warns the student and offers the answer sheet.
- * @param {string | undefined} code
+ * @param {string | undefined} cause
  */
-function tell(code) {
+function tell(cause) {
+  const code = cause ?? (hasNewPoints(copy) && !mayScore(copy) ? 'points_delayed' : undefined);
   frame.contentWindow?.postMessage({ subject: 'SPLICE.reportScoreAndState.response', error: code && { code } }, '*');
 }
 
@@ -243,6 +245,7 @@ async function deliver() {
   await attempt.noteArrival();
   copy = await attempt.update((it) => {
     it.storedScore = values.score ?? it.storedScore;
+    if (values.lease && it.leaseUntil) it.leaseUntil = values.lease.until;
     if (it.nextBase === values.spare?.base) it.nextBase = undefined;
     if (it.sender !== TAB) return;
     Object.assign(it, { hasArrived: true, delivered: work, confirmed: { values, answers }, isInDoubt: false });
@@ -262,9 +265,10 @@ function leave() {
   platform.setSessionTime(timeSpent());
   // Another tab would not learn of this commit, so it is made only for work that this one has to send.
   if (unrecorded || sending.isDue || sending.isBusy) platform.commit(attempt.valuesOf(copy));
-  if (!copy.isSecond && copy.sender) {
-    platform.release();
-    otherTabs?.postMessage(RELEASED);
+  if (copy.sender) {
+    if (!copy.isSecond) platform.release();
+    if (hasLease(copy)) platform.releaseScore();
+    if (!copy.isSecond || hasLease(copy)) otherTabs?.postMessage(RELEASED);
   }
   platform.finish();
   otherTabs?.close();

@@ -30,8 +30,17 @@ interface Stored {
   interactions: Interaction[];
   /** The id of the copy that writes `location` and `work`, while a tab of its browser is open. */
   holder?: string;
+  lease?: Lease;
   /** A text that is missing stays as it is. */
   spare?: Partial<Spare>;
+}
+
+/** The right to write the score. */
+interface Lease {
+  /** The id of the copy that has it. */
+  id: string;
+  /** When it expires, as from `Date.now()`. */
+  until: number;
 }
 
 /** The work of a device that was opened while another was the holder. */
@@ -70,6 +79,9 @@ interface Copy {
   score?: number;
   /** The score that the platform is known to have had last. */
   storedScore?: number;
+  /** When this copy's lease on the score expires. Only a launch sets one that is missing or has expired. */
+  leaseUntil?: number;
+  hasSinglePoint?: boolean;
   /** Whether `work` goes into the spare, because another device was the holder at the last launch. */
   isSecond?: boolean;
   /** The base that the spare is still to get. */

@@ -9,6 +9,8 @@ pub enum NotKept {
     Refused,
     /// The work has not arrived, but a package has a copy and sends it again.
     Delayed,
+    /// The work has arrived, but a package holds its points back, because they might lower those of another device.
+    PointsDelayed,
     /// The host has never answered.
     Unanswered,
     /// The platform shows a preview.
@@ -24,6 +26,7 @@ impl NotKept {
     pub(crate) fn named(code: &str) -> Self {
         match code {
             "delayed" => Self::Delayed,
+            "points_delayed" => Self::PointsDelayed,
             "preview" => Self::Preview,
             "review" => Self::Review,
             "review_lacks_work" => Self::ReviewLacksWork,
@@ -37,6 +40,10 @@ impl NotKept {
             Self::Delayed => say!(
                 "Your latest work has not reached the course. This browser keeps it and tries again. If this message \
                  stays, log in again and reopen the activity in this browser."
+            ),
+            Self::PointsDelayed => say!(
+                "The course lacks your new points. Close the activity on your other devices, and reopen it here. \
+                 If this message stays, reopen it in an hour."
             ),
             Self::Preview => say!("This is a preview, so the course keeps no work and no points."),
             Self::Review => say!("This attempt is finished, so the course keeps no changes."),
