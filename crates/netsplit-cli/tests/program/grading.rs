@@ -133,3 +133,22 @@ fn what_is_not_an_exercise_is_a_usage_error() {
         assert!(called.code == 2 && called.err.contains(reason), "{called:?}");
     }
 }
+
+#[test]
+fn an_exhaustive_search_that_runs_out_of_memory_does_not_pass() {
+    let solution = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/exercises/paxos.rhai");
+    let with_steps = |steps: Option<u8>| {
+        let mut paxos: serde_json::Value =
+            serde_json::from_str(include_str!("../../../../exercises/paxos.json")).expect("it is JSON");
+        paxos["runs"] = 1.into();
+        paxos["sizes"] = serde_json::json!([]);
+        paxos["exhaustive"][0]["memory"] = 2.into();
+        paxos["exhaustive"][0]["steps"] = steps.into();
+        grade(&file_with("little-memory.json", &paxos.to_string()), &[solution])
+    };
+    for called in [None, Some(12)].map(with_steps) {
+        assert!(called.code == 3 && called.out.contains("Inconclusive"), "{called:?}");
+    }
+    let called = with_steps(Some(3));
+    assert!(called.code == 0 && called.out.contains("in any schedule of up to"), "{called:?}");
+}

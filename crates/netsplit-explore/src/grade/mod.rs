@@ -31,7 +31,7 @@ pub struct Grade {
 }
 
 impl Grade {
-    /// The grade of a submission that cannot run.
+    /// The grade of a submission that cannot run, or cannot be judged.
     pub fn refused(reason: &dyn ToString) -> Self {
         Self { has_passed: false, runs: 0, reason: reason.to_string(), failure: None }
     }

@@ -14,19 +14,31 @@ use crate::find::{FindError, Finding, Search};
 /// The runs of random schedules that stand in for an exhaustive search.
 const WALKS: u64 = 100;
 
-/// Only a failing run fails a solution. One that is too large is judged by the other runs.
+/// A solution passes only if every schedule that the exercise asks for has been tried. The search goes on beyond those
+/// for as long as it can, since any failing run counts.
 pub(super) async fn every_schedule(search: &Search, schedules: Schedules) -> Result<Grade, FindError> {
-    let not_all = Grade::passed(say!("An exhaustive search could not try every schedule."));
-    let Schedules { requests, restarts, timers, duplicates, memory, .. } = schedules;
+    let Schedules { requests, restarts, timers, duplicates, memory, steps, .. } = schedules;
     let start =
         || Exhaustive::new(search, Bounds { requests, keys: 1, restarts, timers, duplicates }.into(), memory);
     let mut all = match start() {
-        Err(FindError::NotExhaustible(_)) => return Ok(random_schedules(search).await.unwrap_or(not_all)),
+        Err(FindError::NotExhaustible(_)) => {
+            let passed = || Grade::passed(say!("An exhaustive search could not try every schedule."));
+            return Ok(random_schedules(search).await.unwrap_or_else(passed));
+        }
         all => within_budget(all?).await?,
     };
     if all.judgement().is_pass() {
         return Ok(Grade::passed(say!("A small exhaustive search found nothing.")));
     }
+    let otherwise = match all.cleared_depth().zip(steps) {
+        Some((depth, steps)) if depth >= u64::from(steps.get()) => {
+            Grade::passed(&say!("Nothing found in any schedule of up to {depth} steps.", depth))
+        }
+        _ => Grade::refused(&say!(
+            "Inconclusive: the exhaustive search could not check every schedule that the exercise asks for ({progress}).",
+            progress = all.progress()
+        )),
+    };
     if all.finding().is_none() && all.draws() != DrawCoverage::Irrelevant {
         // With one value for each draw, the same memory reaches deeper.
         drop(all);
@@ -34,7 +46,7 @@ pub(super) async fn every_schedule(search: &Search, schedules: Schedules) -> Res
     }
     Ok(match all.ending() {
         Some(Ending::Found(failure)) => shrunk(search, Grade::failed((**failure).clone())).await,
-        _ => not_all,
+        _ => otherwise,
     })
 }
 

@@ -1,5 +1,7 @@
 //! The searches that an exercise may ask for beside the runs of its own scenario.
 
+use std::num::NonZeroU8;
+
 use netsplit_sim::bounded::whole;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -59,7 +61,11 @@ pub struct Schedules {
     /// The most duplicated messages.
     #[serde(deserialize_with = "whole::<0, 20, _, _>")]
     pub duplicates: u8,
-    /// The megabytes at which the search stops. A solution does not fail for that.
+    /// The megabytes at which the search stops.
     #[serde(deserialize_with = "whole::<1, 400, _, _>")]
     pub memory: u64,
+    /// If given, a solution passes once every schedule of up to this many steps has been tried. Otherwise the search
+    /// must be complete.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub steps: Option<NonZeroU8>,
 }

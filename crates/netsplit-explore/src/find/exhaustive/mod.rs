@@ -243,6 +243,13 @@ impl Exhaustive {
         self.pass.depth()
     }
 
+    /// The [depth](Self::depth) of a search that was only cut short, and has met nothing doubtful until then.
+    pub(crate) fn cleared_depth(&self) -> Option<u64> {
+        let is_cut_short = matches!(self.ending, None | Some(Ending::OutOfMemory));
+        let is_doubtful = self.pass.has_doubts() || self.draws() == DrawCoverage::Incomplete;
+        (is_cut_short && !is_doubtful).then(|| self.depth())
+    }
+
     /// The estimated memory of the current pass.
     pub fn megabytes_used(&self) -> u64 {
         self.pass.megabytes_used()

@@ -207,6 +207,11 @@ impl Pass {
         Ok(open(&self.record)?.about().timers.get(usize::from(timer.0)).map_or("", |timer| timer.name))
     }
 
+    /// Whether a check has given up, or a schedule has failed and is still being replayed.
+    pub(super) fn has_doubts(&self) -> bool {
+        self.system.is_undecided || self.replay.is_some()
+    }
+
     /// The number of different states so far.
     pub(super) fn states(&self) -> u64 {
         self.origins.len() as u64
