@@ -1,10 +1,13 @@
 //! The summary looks for lost writes in an excerpt of a long history. It must find what the checker finds in the whole.
 
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 
-use netsplit_checkers::lost::{self, Count};
+use netsplit_checkers::lost::{self, Count, Fate};
 use netsplit_scenarios::registry::judge;
 use netsplit_seeds::at_least;
+use netsplit_sim::id::Step;
+use netsplit_sim::run::Run;
 use netsplit_view::history::Account;
 use netsplit_view::history::losses::Losses;
 use netsplit_view::summary::Summary;
@@ -16,6 +19,7 @@ use super::availability::generated::{Dice, fault};
 
 #[test]
 fn long_histories_with_skewed_clocks_have_the_losses_that_the_checker_finds() {
+    let with_hidden_losses = AtomicU64::new(0);
     let with_losses = (0..at_least(100)).into_par_iter().filter(|seed| {
         let dice = &mut Dice::new(*seed, 0);
         let keys = dice.pick(&[1, 4, 30]);
@@ -30,10 +34,30 @@ fn long_histories_with_skewed_clocks_have_the_losses_that_the_checker_finds() {
         let history = Arc::new(judge::history(&*run, run.step()).unwrap());
         let Some(found) = Losses::of(&*run, &Account::of_run(&*run, Arc::clone(&history))) else { return false };
         let expected = Count::of(&lost::fates(&history, &judge::finals(&run.replicas()), None));
+        // The checker sees only the final values, to which a hidden loss looks like an overwrite.
+        let hidden = Vec::from_iter(found.lost.iter().filter_map(|(row, fate)| match fate {
+            Fate::LostBefore { next } => Some([*row, *next]),
+            _ => None,
+        }));
+        let count = hidden.len() as u64;
+        let expected = Count { superseded: expected.superseded - count, lost: expected.lost + count, ..expected };
         assert_eq!(found.count, expected, "seed {seed}");
+        hidden.into_iter().take(5).for_each(|rows| assert_was_lost(&*run, rows, *seed));
+        with_hidden_losses.fetch_add(count.min(1), Ordering::Relaxed);
         let findings = Summary::with(&*run, &record, None).correctness.findings;
         assert_eq!(findings.iter().any(|it| it.name == "lost-writes"), expected.lost > 0, "seed {seed}");
         expected.lost > 0 && history.operations().len() > 200
     });
     assert!(with_losses.count() > 10);
+    assert!(with_hidden_losses.into_inner() > 10);
+}
+
+/// The checker must find the loss itself if the run ends just before the next write.
+fn assert_was_lost(run: &dyn Run, [row, next]: [usize; 2], seed: u64) {
+    let mut earlier = run.fork();
+    earlier.seek_step(Step(run.history()[next].invoked.step.0 - 1)).unwrap();
+    let history = judge::history(&*earlier, earlier.step()).unwrap();
+    let finals = judge::finals(&judge::with_vanished_keys(&*earlier, earlier.replicas()));
+    let fate = lost::fates(&history, &finals, None).into_iter().find(|(it, _)| *it == row);
+    assert!(fate.is_some_and(|(_, fate)| fate.is_loss()), "seed {seed}, row {row}: {fate:?}");
 }

@@ -43,6 +43,19 @@ pub enum Fate {
         /// The write that survives in its place, if any.
         stands: Option<Row>,
     },
+    /// The write was gone already when a later one was called. Final values cannot show this, so [`fates`] calls such
+    /// a write superseded.
+    LostBefore {
+        /// The later write.
+        next: Row,
+    },
+}
+
+impl Fate {
+    /// Whether no other write explains why this one is gone.
+    pub const fn is_loss(self) -> bool {
+        matches!(self, Self::Lost { .. } | Self::LostBefore { .. })
+    }
 }
 
 /// The number of acknowledged writes with each fate.
@@ -176,7 +189,7 @@ impl Count {
                 Fate::Stands => count.stand += 1,
                 Fate::Superseded { .. } => count.superseded += 1,
                 Fate::LostATie { .. } => count.lost_ties += 1,
-                Fate::Lost { .. } => count.lost += 1,
+                Fate::Lost { .. } | Fate::LostBefore { .. } => count.lost += 1,
             }
         }
         count
@@ -224,6 +237,13 @@ pub fn sentence(names: &dyn Names, history: &History, row: Row, fate: Fate) -> S
         }
         Fate::Lost { stands: None } => {
             say!("{write} was acknowledged but lost: no other write took its place", write)
+        }
+        Fate::LostBefore { next } => {
+            say!(
+                "{write} was acknowledged but lost: no server had it before {other}",
+                write,
+                other = name(next)
+            )
         }
     }
 }

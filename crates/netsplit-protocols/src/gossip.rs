@@ -304,6 +304,10 @@ impl Describe for Gossip {
     fn replicas(world: &World<Self>) -> Replicas {
         replicas(world)
     }
+
+    fn copies(world: &World<Self>, key: u32) -> Vec<Vec<i64>> {
+        world.topology().servers().map(|id| world.disk(id).numbers(key)).collect()
+    }
 }
 
 #[cfg(test)]

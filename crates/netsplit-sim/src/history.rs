@@ -115,6 +115,11 @@ impl Operation {
         matches!(self.function, Function::Read)
     }
 
+    /// Whether the operation replaces the value of its key.
+    pub const fn overwrites(&self) -> bool {
+        matches!(self.function, Function::Write | Function::Cas)
+    }
+
     /// The same operation, completing once this many replicas have responded.
     pub const fn by_replicas(self, replicas: u8) -> Self {
         Self { replicas: Some(replicas), ..self }
@@ -158,6 +163,9 @@ pub struct OpRow {
     pub received: Option<Moment>,
     /// The event of the response, and the outcome; `None` while it is pending.
     pub returned: Option<(Moment, Outcome)>,
+    /// For a write or a compare-and-set, the value that all replicas held at its invocation, if all servers were up
+    /// and agreed. Once it has overwritten that value, nothing else shows that an earlier write was missing.
+    pub replaces: Option<Value>,
 }
 
 impl OpRow {

@@ -99,12 +99,16 @@ impl Store {
             rows,
         })
     }
+
+    /// The number under a key, if it has one.
+    pub(crate) fn numbers(&self, key: u32) -> Vec<i64> {
+        self.get(key).map(|update| update.number).into_iter().collect()
+    }
 }
 
 /// The value of each key at each running server, for protocols in which every server should store every key.
 pub(crate) fn replicas<P: Protocol<Disk = Store>>(world: &World<P>) -> Replicas {
     let up = || world.topology().servers().filter(|id| world.server(*id).is_some());
     let keys: BTreeSet<u32> = up().flat_map(|id| world.disk(id).0.keys().copied()).collect();
-    let numbers = |id, key| world.disk(id).get(key).map(|update: Update| update.number).into_iter().collect();
-    keys.into_iter().map(|key| (key, up().map(|id| (id, numbers(id, key))).collect())).collect()
+    keys.into_iter().map(|key| (key, up().map(|id| (id, world.disk(id).numbers(key))).collect())).collect()
 }

@@ -131,6 +131,10 @@ impl Describe for QuorumReplication {
         views::cluster::replicas(world)
     }
 
+    fn copies(world: &World<Self>, key: u32) -> Vec<Vec<i64>> {
+        views::cluster::copies(world, key)
+    }
+
     fn follow_order(world: &World<Self>, order: &GivenOrder, _: &[Note]) -> OrderState {
         order_ends::follow(world, order)
     }

@@ -124,6 +124,14 @@ impl Describe for Register {
         kit::replicas(keys, |key| up().map(move |id| (id, world.disk(id).state(key, kind).numbers())))
     }
 
+    fn copies(world: &World<Self>, key: u32) -> Vec<Vec<i64>> {
+        world
+            .topology()
+            .servers()
+            .map(|id| world.disk(id).state(key, world.config().kind).numbers())
+            .collect()
+    }
+
     fn questions(world: &World<Self>, run: &dyn Run, about: Subject) -> Vec<Question> {
         questions::questions(world, run, about)
     }

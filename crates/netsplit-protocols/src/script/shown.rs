@@ -49,6 +49,15 @@ impl Describe for Scripted {
         sequences::replicas(world)
     }
 
+    fn copies(world: &World<Self>, key: u32) -> Vec<Vec<i64>> {
+        let has_restarted = || world.topology().servers().any(|id| world.incarnation(id) > 0);
+        match sequences::replicas(world).remove(&key) {
+            Some(held) => held.into_values().collect(),
+            // Without a restart, a write that no store has may be on its way there.
+            None => Vec::from_iter(has_restarted().then(Vec::new)),
+        }
+    }
+
     fn message_content(config: &Config, message: &Message) -> Option<String> {
         sequences::content(config, message)
     }

@@ -1,6 +1,6 @@
 //! Checks expectations against the state of a run at its cursor.
 
-use netsplit_checkers::lost::{self, Count};
+use netsplit_checkers::lost;
 use netsplit_checkers::search::{self, Budget};
 use netsplit_sim::describe::shown_value;
 use netsplit_sim::history::{OpRow, Outcome, Value};
@@ -13,6 +13,7 @@ use super::count::count_now;
 use super::{Standing, Tally, field, log_labels};
 use crate::document::Scenario;
 use crate::document::expectation::{Answer, Claim, Expectation, ExpectedOutcome};
+use crate::registry::hidden_losses::hidden_losses;
 use crate::registry::judge;
 
 /// The actual result at the cursor if it differs from the expectation; `None` if the expectation is met. Any
@@ -166,6 +167,9 @@ fn missing_losses(run: &dyn Run, at_least: u32) -> Option<String> {
     let Some(history) = judge::history(run, run.step()) else {
         return Some("a history whose start was discarded".to_owned());
     };
-    let lost = Count::of(&lost::fates(&history, &judge::finals(&replicas), None)).lost;
+    let hidden = hidden_losses(run.history(), run.step(), &replicas);
+    let mut fates = lost::fates(&history, &judge::finals(&replicas), None);
+    fates.retain(|(row, fate)| fate.is_loss() && hidden.iter().all(|(other, _)| other != row));
+    let lost = (fates.len() + hidden.len()) as u64;
     (lost < u64::from(at_least)).then(|| lost.to_string())
 }

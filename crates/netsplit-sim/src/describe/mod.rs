@@ -491,6 +491,11 @@ pub trait Describe: Protocol {
     fn replicas(_world: &World<Self>) -> Replicas {
         Replicas::new()
     }
+    /// The numbers in each copy of one key: those of the [replicas](Self::replicas), and any that other servers keep,
+    /// such as hints. The kernel asks at every write, to notice the loss of an earlier one.
+    fn copies(_world: &World<Self>, _key: u32) -> Vec<Vec<i64>> {
+        Vec::new()
+    }
     /// How the protocol asks to be displayed, if not in the usual way.
     fn presentation(_config: &Self::Config) -> Option<Rc<display::Presentation>> {
         None

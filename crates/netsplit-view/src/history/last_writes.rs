@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_checkers::history::{History, Row};
 use netsplit_checkers::lost::{self, Fate, Finals};
+use netsplit_scenarios::registry::hidden_losses::hidden_losses;
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::describe::Replicas;
 use netsplit_sim::history::{Function, OpRow, Outcome, Value};
@@ -16,10 +17,12 @@ const SHORT: usize = 200;
 
 /// An excerpt of a run's history, for the keys on which the replicas agree and that lack one of their last writes.
 pub(crate) struct LastWrites {
-    pub(crate) history: History,
+    history: History,
     /// The position of each of its operations in the whole history.
     rows: Vec<Row>,
     finals: Finals,
+    /// The losses that a later write has hidden, by their rows in the whole history.
+    hidden: Vec<(Row, Fate)>,
 }
 
 /// What is known about one key, from its latest operations backwards.
@@ -75,24 +78,26 @@ impl LastWrites {
             history: History::new(operations).expect("a part of a history is a history"),
             rows: kept,
             finals: judge::finals(&tails.keys().map(|key| (*key, replicas[key].clone())).collect()),
+            hidden: hidden_losses(rows, step, replicas),
         }
-    }
-
-    /// The fate of each acknowledged write of the excerpt.
-    pub(crate) fn fates(&self) -> Vec<(Row, Fate)> {
-        lost::fates(&self.history, &self.finals, None)
     }
 
     /// The writes that are lost or have lost a tie, by their rows in the whole history.
     pub(crate) fn gone(&self) -> impl Iterator<Item = (Row, Fate)> {
-        self.fates().into_iter().filter_map(|(row, fate)| {
+        let fates = lost::fates(&self.history, &self.finals, None);
+        let mut gone = Vec::from_iter(fates.into_iter().filter_map(|(row, fate)| {
             let fate = match fate {
                 Fate::LostATie { to } => Fate::LostATie { to: self.rows[to] },
                 Fate::Lost { stands } => Fate::Lost { stands: stands.map(|other| self.rows[other]) },
-                Fate::Stands | Fate::Superseded { .. } => return None,
+                Fate::Stands | Fate::Superseded { .. } | Fate::LostBefore { .. } => return None,
             };
             Some((self.rows[row], fate))
-        })
+        }));
+        // The next write hides nothing while it is pending, so both checks may have found the same loss.
+        let hidden =
+            Vec::from_iter(self.hidden.iter().filter(|(row, _)| gone.iter().all(|(it, _)| it != row)));
+        gone.extend(hidden);
+        gone.into_iter()
     }
 }
 

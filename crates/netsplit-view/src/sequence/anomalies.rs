@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use netsplit_checkers::history::History;
-use netsplit_checkers::lost::Fate;
 use netsplit_checkers::search::{Budget, Search, begin_linearizable, begin_regular};
 use netsplit_checkers::verdict::{Consistency, Verdict};
 use netsplit_checkers::words;
@@ -55,11 +54,11 @@ pub fn find(draft: &Draft, run: &dyn Run) -> Vec<Anomaly> {
     })
 }
 
-/// The rows of the acknowledged writes that no replica has at the end of a run, although nothing has replaced them.
+/// The rows of the acknowledged writes that have left every replica, although nothing had replaced them.
 pub fn lost_writes(run: &dyn Run) -> Vec<usize> {
     let replicas = judge::with_vanished_keys(run, run.replicas());
     let last = LastWrites::of(run.history(), run.step(), &replicas);
-    last.gone().filter(|(_, fate)| matches!(fate, Fate::Lost { .. })).map(|(row, _)| row).collect()
+    last.gone().filter(|(_, fate)| fate.is_loss()).map(|(row, _)| row).collect()
 }
 
 /// All anomalies of a draft, for a caller that loads checkers on demand or has less time.

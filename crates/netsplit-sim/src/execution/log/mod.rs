@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 use crate::describe::{About, Mark, Violation};
 use crate::event::{Event, EventKind, HistoryChange, Sent, StepReport};
-use crate::history::{Deferred, Moment, OpRow};
+use crate::history::{Deferred, Moment, OpRow, Value};
 use crate::id::{NodeId, Step, Topology};
 use crate::intervention::Scheduled;
 use crate::note::Note;
@@ -131,7 +131,15 @@ impl Log {
                     self.early = early.last().map(|last| (last.invoked, early.into()));
                 }
                 let invoked = moment;
-                let row = OpRow { process, client, operation, invoked, received: None, returned: None };
+                let row = OpRow {
+                    process,
+                    client,
+                    operation,
+                    invoked,
+                    received: None,
+                    returned: None,
+                    replaces: None,
+                };
                 self.history.push(row, moment.time);
             }
             HistoryChange::Deferred(deferred) => self.deferred.push(deferred, moment.time),
@@ -154,6 +162,13 @@ impl Log {
     fn operation_mut(&mut self, row: u32) -> Option<&mut OpRow> {
         let kept = u64::from(row).checked_sub(self.history.forgotten)?;
         Rc::make_mut(&mut self.history.rows).get_mut(kept as usize)
+    }
+
+    /// Records what the replicas held when an operation was invoked.
+    pub(super) fn record_replaced(&mut self, row: u32, value: Option<Value>) {
+        if let Some(row) = self.operation_mut(row) {
+            row.replaces = value;
+        }
     }
 
     /// Records a server's current role.
