@@ -20,7 +20,7 @@ pub enum Exit {
     Violated = 1,
     /// The arguments or the input are invalid.
     BadUsage = 2,
-    /// The run did not finish or did not meet its expectations, or ignored a setting, or a search reached no verdict.
+    /// The run did not finish or did not meet its expectations, or ignored a setting, or a check reached no verdict.
     NotAsExpected = 3,
     /// A replay differs from the recorded run.
     Differs = 4,
@@ -48,6 +48,13 @@ impl Exit {
     /// No verdict is a success if its run has ignored a setting. Opening the run has named that setting.
     pub(crate) fn of_settings(record: &RunRecord) -> Self {
         Self::of_run(false, warnings::ignored(record).is_empty())
+    }
+
+    /// No verdict is a success if there is a doubt about its design. Reports the doubt if it changes the status.
+    pub(crate) fn unless(self, doubt: Option<&str>, err: &mut dyn Write) -> io::Result<Self> {
+        let Some(doubt) = doubt.filter(|_| self == Self::Fine) else { return Ok(self) };
+        writeln!(err, "netsplit: {doubt}")?;
+        Ok(Self::NotAsExpected)
     }
 
     /// The exit status for a run. A violation takes precedence.

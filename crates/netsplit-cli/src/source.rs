@@ -40,17 +40,39 @@ pub(crate) fn open_timed(what: &str, set: &SetArguments, err: &mut dyn Write) ->
     timed(open(what, set, err)?, err)
 }
 
+/// A design that gets a verdict.
+pub(crate) struct Design {
+    pub(crate) opened: Opened,
+    /// Why no verdict on it can be a pass: it may not be the design that its author meant.
+    pub(crate) doubt: Option<&'static str>,
+}
+
+impl Design {
+    fn of(opened: Opened, file: Option<&(String, String)>) -> Self {
+        let is_guessed = file.is_some_and(|(_, text)| service_map::has_doubtful_guesses(text));
+        let doubt = "the map rests on doubtful guesses; answer them in the flowchart, or accept them with \
+                     `netsplit export --format flowchart`";
+        Self { opened, doubt: is_guessed.then_some(doubt) }
+    }
+}
+
+/// Like `open`, for a review, which reports ignored settings itself.
+pub(crate) fn open_reviewed(what: &str, set: &SetArguments, err: &mut dyn Write) -> Result<Design> {
+    let file = text(what, limits::DOCUMENT_BYTES)?;
+    Ok(Design::of(open_read(what, file.clone(), set, err)?, file.as_ref()))
+}
+
 /// Like `open_timed`, for a verdict on a design. That would mislead if a file set a parameter in vain.
-pub(crate) fn open_design(what: &str, set: &SetArguments, err: &mut dyn Write) -> Result<Opened> {
+pub(crate) fn open_design(what: &str, set: &SetArguments, err: &mut dyn Write) -> Result<Design> {
     let file = text(what, limits::DOCUMENT_BYTES)?;
     let opened = timed(open_read(what, file.clone(), set, err)?, err)?;
-    match file {
-        Some((name, text)) if !warnings::ignored_in_file(&text, &opened.record.scenario).is_empty() => {
+    match &file {
+        Some((name, text)) if !warnings::ignored_in_file(text, &opened.record.scenario).is_empty() => {
             bail!(
                 "{name} has a setting without effect, which a verdict would ignore; remove it, or set what it needs"
             )
         }
-        _ => Ok(opened),
+        _ => Ok(Design::of(opened, file.as_ref())),
     }
 }
 

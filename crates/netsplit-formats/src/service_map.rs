@@ -18,6 +18,12 @@ pub fn read(text: &str) -> Result<(RunRecord, Vec<String>), Problem> {
     Ok((run_of(&imported)?, imported.lines()))
 }
 
+/// Whether a text is a flowchart of which the import has a question.
+pub fn has_doubtful_guesses(text: &str) -> bool {
+    Content::of(text) == Content::Flowchart
+        && mermaid::import(text).is_ok_and(|imported| imported.readings.iter().any(|it| it.is_doubtful))
+}
+
 /// A run of an imported flowchart, with the default load.
 pub fn run_of(imported: &mermaid::Imported) -> Result<RunRecord, Problem> {
     record(imported.title.as_deref(), &imported.map)

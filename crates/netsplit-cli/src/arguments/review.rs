@@ -99,4 +99,4 @@ Examples:
   netsplit review shop.mmd --require no-single-point --markdown --page https://example.org/netsplit/
 
 Exit codes: 0 success, 1 a requirement is not met or no size suffices, 2 bad usage, 3 a run did not finish, a
-setting was ignored, or the size of a Raft or quorum cluster is unknown.";
+setting was ignored, the import of a flowchart is in doubt, or the size of a Raft or quorum cluster is unknown.";

@@ -9,7 +9,7 @@ use netsplit_explore::find::{Finding, Options, Results, Search, Trial};
 use netsplit_scenarios::document::limits;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::link::fingerprint::Fingerprint;
-use netsplit_scenarios::link::{self, Position};
+use netsplit_scenarios::link::{self, Opened, Position};
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::registry::tolerance::can_happen;
 use netsplit_sim::id::Step;
@@ -27,7 +27,16 @@ use crate::{diagnostics, explanation, report, source};
 const SLICE: u32 = 2_000;
 
 pub(super) fn find(arguments: &FindArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
-    let mut opened = source::open_design(&arguments.what, &arguments.set, err)?;
+    let source::Design { opened, doubt } = source::open_design(&arguments.what, &arguments.set, err)?;
+    Ok(search_in(opened, arguments, out, err)?.unless(doubt, err)?)
+}
+
+fn search_in(
+    mut opened: Opened,
+    arguments: &FindArguments,
+    out: &mut dyn Write,
+    err: &mut dyn Write,
+) -> Result<Exit> {
     opened.record.scenario.flaws.extend(arguments.flaw.iter().cloned());
     // The expectations were about other runs.
     opened.record.forget_claims();

@@ -40,7 +40,7 @@ fn the_words_agree_with_the_run() {
         ("run red-after-order.json", 0, "! Was unavailable for c1"),
         (
             "review pg-exporter.mmd --seed 1",
-            0,
+            3,
             "failure: Patroni Primary.\nSingle points only if requests need them",
         ),
         (
@@ -54,7 +54,7 @@ fn the_words_agree_with_the_run() {
         let printed = printed(line, code);
         assert!(printed.contains(expected), "{line}\n{printed}");
     }
-    assert!(!printed("review slow.mmd --seed 1", 0).contains("stays slow"));
+    assert!(!printed("review slow.mmd --seed 1", 3).contains("stays slow"));
 }
 
 #[test]

@@ -67,3 +67,23 @@ fn other_forms_of_an_architecture_are_named() {
         assert!(called.code == 2 && called.err.contains(name), "{called:?}");
     }
 }
+
+#[test]
+fn no_verdict_passes_on_doubtful_guesses() {
+    let guessed = "flowchart LR\nusers --> api --> db\n";
+    let accepted = netsplit_reading(&["export", "-", "--format", "flowchart"], guessed).out;
+    for (command, code) in [
+        ("review - --seed 1", 3),
+        ("review - --seed 1 --require recovers", 1),
+        ("ask - --seed 1 --require failed<5%", 1),
+        ("find - --runs 20 --with delay", 3),
+    ] {
+        let words = Vec::from_iter(command.split(' '));
+        let called = netsplit_reading(&words, guessed);
+        assert!(called.code == code && called.err.contains("doubtful guesses"), "{command}: {called:?}");
+        for certain in [&accepted, "flowchart LR\nusers --> api[API x1] --> db[(DB x1)]\n"] {
+            let called = netsplit_reading(&words, certain);
+            assert_eq!(called.code, 0, "{command}: {called:?}");
+        }
+    }
+}

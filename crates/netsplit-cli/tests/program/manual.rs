@@ -96,8 +96,8 @@ fn is_expected(command: &str, code: i32) -> bool {
         0 => true,
         // The script that `netsplit new` writes has a bug for the reader to fix.
         1 => command.starts_with("netsplit find") || command.contains("my-protocol.rhai"),
-        // The class has handed in scripts, which meet no goal of a lesson.
-        3 => command.contains("--lesson"),
+        // The class has handed in scripts, which meet no goal of a lesson. The shop leaves the import's questions open.
+        3 => command.contains("--lesson") || command == "netsplit review docs/examples/shop.mmd",
         _ => false,
     }
 }

@@ -8,6 +8,11 @@ pub(crate) fn chart(body: &str) -> String {
     format!("flowchart LR\n{body}\n")
 }
 
+/// A chart whose guesses have been accepted, so that it can meet a requirement.
+pub(crate) fn accepted_chart(body: &str) -> String {
+    netsplit_reading(&["export", "-", "--format", "flowchart"], &chart(body)).out
+}
+
 /// Ten seconds of writes to the part `a`, over links of 1 ms.
 pub(crate) fn document(rate: u32, parts: &[Value]) -> String {
     let parts = [&[json!({ "name": "users", "kind": "users", "calls": ["a"] })], parts].concat();

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::maps::{answer, chart, document, number};
+use crate::maps::{accepted_chart, answer, chart, document, number};
 use crate::shell::{Called, file_with, netsplit};
 
 const SHOP: &str = "Browser --> Gateway --> Checkout & s[Search x2]; Checkout --> DB --> r[(Replica)]";
@@ -86,7 +86,7 @@ fn regions_fail_too() {
 
 #[test]
 fn requirements_set_the_exit_code_and_names_stay_text() {
-    let map = file_with("markup.mmd", &chart("Browser --> a[\"a|b #lt;i#gt;\"]"));
+    let map = file_with("markup.mmd", &accepted_chart("Browser --> a[\"a|b #lt;i#gt;\"]"));
     let review = |demand| on_one_seed(&[&map, "--markdown", "--require", demand]);
     let demands = ["recovers", "capacity>1000", "capacity>2000", "no-single-point", "failed<5%", "fast"];
     assert_eq!(demands.map(|demand| review(demand).code), [0, 0, 1, 1, 1, 2]);
@@ -271,7 +271,7 @@ fn ordinary_redundancy_is_no_single_point() {
         "Users --> CloudFront --> ALB --> a[API x3] --> S3 & SQS; SQS --> w[Worker x2]",
         "Users --> a[API x2] --> Twilio; a -->|if Twilio is down| Vonage; a -->|async| Ads; a --> S3",
     ] {
-        let review = review_of(&chart(body), &["--require", "no-data-loss"]);
+        let review = review_of(&accepted_chart(body), &["--require", "no-data-loss"]);
         assert_eq!(
             (&review["single_points"], &review["requirements"][0]["met"]),
             (&json!([]), &json!(true)),

@@ -42,8 +42,11 @@ struct Answer<'a> {
 }
 
 pub(super) fn ask(arguments: &AskArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
-    let open = if arguments.require.is_empty() { source::open_timed } else { source::open_design };
-    let mut opened = open(&arguments.what, &arguments.set, err)?;
+    let source::Design { mut opened, doubt } = if arguments.require.is_empty() {
+        source::Design { opened: source::open_timed(&arguments.what, &arguments.set, err)?, doubt: None }
+    } else {
+        source::open_design(&arguments.what, &arguments.set, err)?
+    };
     if opened.versus.is_some() {
         writeln!(err, "netsplit: this link compares two runs; the answer is for the first")?;
     }
@@ -65,7 +68,7 @@ pub(super) fn ask(arguments: &AskArguments, out: &mut dyn Write, err: &mut dyn W
         return Ok(Exit::of_run(false, false));
     }
     let report = Report::new(&cells, &results.aggregates, results.shortfalls.clauses());
-    let checked = requirements.check(&results, &opened.record);
+    let checked = requirements.check(&results, &opened.record, doubt);
     let answer = Answer { answers, question, cells, results, report, checked, until, link: link.to_string() };
 
     if arguments.json {

@@ -69,6 +69,7 @@ impl<'a> Requirements<'a> {
         &self,
         results: &PointResults,
         record: &RunRecord,
+        of_design: Option<&str>,
     ) -> Vec<(&'a Requirement, Checked)> {
         let own = &results.aggregates[results.aggregates.len() - self.questions.len()..];
         let scopes = Vec::from_iter(self.questions.iter().zip(own).map(|(question, runs)| Scope {
@@ -77,7 +78,8 @@ impl<'a> Requirements<'a> {
             runs: vec![runs],
         }));
         let ignored = (!warnings::ignored(record).is_empty()).then_some("the runs have ignored a setting");
-        let doubt = ignored.or_else(|| results.verdicts.values().find_map(|it| it.left_out.as_deref()));
+        let doubt =
+            of_design.or(ignored).or_else(|| results.verdicts.values().find_map(|it| it.left_out.as_deref()));
         self.all.iter().map(|requirement| (requirement, requirement.check(&scopes).unless(doubt))).collect()
     }
 

@@ -13,11 +13,13 @@ use netsplit_scenarios::pausing::finish;
 use crate::arguments::ReviewArguments;
 use crate::driver::runner;
 use crate::exit::Exit;
+use crate::source::Design;
 use crate::{diagnostics, source};
 use output::Output;
 
 pub(super) fn review(arguments: &ReviewArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
-    let mut record = source::open(&arguments.what, &arguments.set, err)?.record;
+    let Design { opened, doubt } = source::open_reviewed(&arguments.what, &arguments.set, err)?;
+    let mut record = opened.record;
     if let Some(rate) = arguments.rate {
         diagnostics::remarks(&arguments.set.replaced_by("--rate", &["rate"]), err)?;
         record.set_rate(rate);
@@ -34,10 +36,9 @@ pub(super) fn review(arguments: &ReviewArguments, out: &mut dyn Write, err: &mut
     let wanted = arguments.serve.zip(arguments.p99);
     let sizing = wanted.map(|(rate, limit)| review.sizing(&report, rate, limit)).transpose()?;
     let size = sizing.map(|sizing| finish(sizing.answer(review.seeds(), &runner())));
-    let checked = arguments
-        .require
-        .iter()
-        .map(|(text, demand)| Ok((text.as_str(), demands::judge(demand, &review, &report, &runner())?)));
+    let checked = arguments.require.iter().map(|(text, demand)| {
+        Ok((text.as_str(), demands::judge(demand, &review, &report, &runner())?.unless(doubt)))
+    });
     let checked: Vec<_> = checked.collect::<Result<_>>()?;
 
     let output = Output { review: &review, report: &report, size: size.as_ref(), page: &arguments.page };
@@ -59,5 +60,5 @@ pub(super) fn review(arguments: &ReviewArguments, out: &mut dyn Write, err: &mut
     let is_finished = report.runs().iter().all(|run| run.problem.is_none());
     let is_modelled = report.ignored.is_empty() && (size.is_none() || review.unknown_limits().is_none());
     let is_violated = !breaches.is_empty() || size.is_some_and(|size| !size.is_enough);
-    Ok(Exit::of_run(is_violated, is_finished && is_modelled))
+    Ok(Exit::of_run(is_violated, is_finished && is_modelled).unless(doubt, err)?)
 }
