@@ -184,8 +184,8 @@ Examples:
 
 Exit codes:
   0  success
-  1  a protocol property was violated, expected or not; or `check` found an inconsistent history;
-     or `find` found a run; or a requirement of `ask` is not met
+  1  a protocol property was violated, expected or not; or a history is inconsistent, and that
+     was not expected; or `find` found a run; or a requirement of `ask` is not met
   2  bad usage: an invalid option, link, file, history or name
   3  the run did not finish (a livelock, too many events), a search was inconclusive, or an
      expectation was not met
@@ -196,8 +196,8 @@ A link runs up to the moment it points to, and the digest is the one that the pa
 Anything else runs to the end, and the scenario's expectations are checked.
 
 The summary says whether the run is right, whether it serves its clients, and what was not checked.
-The exit code depends only on properties and expectations. To fail on an inconsistent history or
-an unserved client, add an expectation, use `netsplit check`, or read --json.
+An inconsistent history or a lost write fails the command, unless the scenario expects it. To fail
+on an unserved client, add an expectation, use `netsplit ask --require`, or read --json.
 
 Examples:
   netsplit run raft/figure-8-overwritten
@@ -209,8 +209,9 @@ Examples:
   netsplit run shop.mmd --until 30s
   curl -s https://example.org/scenario.json | netsplit run - --shiviz log.txt
 
-Exit codes: 0 success, 1 property violated, 2 bad usage, 3 run did not finish or expectation not met,
-4 run differs from what the author of the link saw.";
+Exit codes: 0 success, 1 property violated, history inconsistent or write lost, 2 bad usage, 3 run did
+not finish, history not fully checked or expectation not met, 4 run differs from what the author of
+the link saw.";
 
 const FIGURES_HELP: &str = "\
 Each failure is printed as file:line. A violated property fails unless a line expects it, as in

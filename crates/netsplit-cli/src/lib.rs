@@ -3,7 +3,7 @@
 //! | concept | module |
 //! |---|---|
 //! | commands and options | [`arguments`] |
-//! | exit statuses | [`exit`] |
+//! | exit statuses | [`exit`], `inconsistency` |
 //! | turning input into a run, a history or solutions | `source`, `target`, `case`, `handed_in`, `fences`, `file_kind` |
 //! | which files may be replaced | `files`, `picture_folder` |
 //! | running, exporting, replaying, checking, exploring | `command`, `driver` |
@@ -36,6 +36,7 @@ mod file_kind;
 mod files;
 mod handed_in;
 mod image;
+mod inconsistency;
 mod judged;
 mod outcome;
 mod outliers;

@@ -44,6 +44,7 @@ pub(crate) fn left_out(left_out: &LeftOut, err: &mut dyn Write) -> io::Result<()
 pub(crate) struct Report<'a> {
     pub(crate) opened: &'a Opened,
     pub(crate) run: &'a dyn Run,
+    pub(crate) summary: &'a Summary,
     /// The checked expectations; empty before the end of the run.
     pub(crate) checked: &'a [Checked<'a>],
     /// The results of the lines, if this is the whole run of a sequence.
@@ -69,17 +70,16 @@ impl Report<'_> {
             outcome::write_requests(self.run, out)?;
         }
         outcome::write_servers(self.run, out)?;
-        let summary = Summary::of(self.run, &self.opened.record);
-        summary::write(&summary, out)?;
+        summary::write(self.summary, out)?;
         if self.lines.is_none() {
-            self.explanation(&summary, out)?;
+            self.explanation(out)?;
         }
         self.expectations(out)?;
         if let Some(lines) = self.lines {
             sequence_report::write_remarks(
                 lines,
                 self.run,
-                summary.correctness.verdict.status == Status::Failed,
+                self.summary.correctness.verdict.status == Status::Failed,
                 out,
             )?;
             sequence_report::write_link(&self.opened.record, out)?;
@@ -90,7 +90,7 @@ impl Report<'_> {
     /// Writes the report as one line of JSON.
     pub(crate) fn json(&self, out: &mut dyn Write) -> io::Result<()> {
         let (record, run) = (&self.opened.record, self.run);
-        let summary = Summary::of(run, record);
+        let summary = self.summary;
         let mut report = json!({
             "seed": record.scenario.seed.to_string(),
             "time": run.now().0,
@@ -129,9 +129,9 @@ impl Report<'_> {
     }
 
     /// Explains the first red verdict, if there is one.
-    fn explanation(&self, summary: &Summary, out: &mut dyn Write) -> io::Result<()> {
+    fn explanation(&self, out: &mut dyn Write) -> io::Result<()> {
         let scenario = &self.opened.record.scenario;
-        let Some(subject) = summary.answers().find_map(|it| subject_of(self.run, scenario, &it.verdict))
+        let Some(subject) = self.summary.answers().find_map(|it| subject_of(self.run, scenario, &it.verdict))
         else {
             return Ok(());
         };

@@ -63,7 +63,15 @@ pub(crate) fn run(arguments: &RunArguments, draft: &Draft, out: &mut dyn Write) 
         }
         sequence_report::write_link(record, out)?;
     }
-    Ok(Exit::of_run(false, lines.iter().all(|line| line.verdict == Verdict::Holds)))
+    Ok(Exit::of_run(is_surprise(draft)?, lines.iter().all(|line| line.verdict == Verdict::Holds)))
+}
+
+/// Whether a typed history fails the default model of `check`, although no line says what to expect of it.
+fn is_surprise(draft: &Draft) -> Result<bool> {
+    let Some(Transcript::History(history)) = draft.transcript() else { return Ok(false) };
+    let models = asked_models(&[], history)?;
+    let fails = history.findings.iter().any(|it| models.contains(&it.model) && it.holds == Some(false));
+    Ok(fails && !(1..=draft.steps().len()).any(|step| draft.is_expectation(step)))
 }
 
 pub(crate) fn check(arguments: &CheckArguments, draft: &Draft, out: &mut dyn Write) -> Result<Exit> {

@@ -34,8 +34,8 @@ pub struct SweepArguments {
     /// Write the rows to this file as CSV (.csv) or JSON lines (.jsonl), and print a summary of notable results
     #[arg(long, value_name = "FILE", value_parser = table_file)]
     pub out: Option<PathBuf>,
-    /// Consistency models to check the client histories against, one column each; --judge= skips the checks, which is
-    /// faster [default: linearizable; none for a service map]
+    /// Consistency models to check the client histories against, one column each; a violation gives exit code 1, and
+    /// --judge= skips the checks [default: the protocol's own model, beside linearizable; none for a service map]
     #[arg(long, value_name = "MODELS", value_delimiter = ',', value_parser = claim)]
     pub judge: Vec<Option<Claim>>,
     /// The maximum number of steps per check, after which the verdict is unknown
@@ -141,5 +141,5 @@ Examples:
 
 On a cluster, each task runs one shard: crates/netsplit-cli/CLUSTERS.md has a Slurm array and a Kubernetes job.
 
-Exit codes: 0 success, 1 a property was violated for some seed, 2 bad usage, or the files are not shards of one
-sweep, 3 a run did not finish.";
+Exit codes: 0 success, 1 some seed violates a property or a consistency model, 2 bad usage, or the files are not
+shards of one sweep, 3 a run did not finish, or a check gave up. With --vary, histories are not checked.";

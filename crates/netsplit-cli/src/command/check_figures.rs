@@ -10,13 +10,13 @@ use netsplit_scenarios::sequence::{Draft, LineResult, Mistake};
 use netsplit_sim::describe::{notation, shown_value};
 use netsplit_sim::history::OpRow;
 use netsplit_sim::run::Run;
-use netsplit_sim::time::SimTime;
 use netsplit_view::format;
 use netsplit_view::sequence::anomalies::{self, Anomaly, Cause};
 
 use crate::diagnostics::visible;
 use crate::exit::Exit;
 use crate::fences::{self, Fence, Figures};
+use crate::inconsistency::{is_expected, unannounced_losses};
 use crate::source;
 
 /// Why a figure fails, at a line of its sequence.
@@ -135,47 +135,23 @@ fn failures(text: &str) -> Result<Vec<Failure>> {
         anomalies::find(&draft, &*run).into_iter().filter(|it| !is_expected(it, &expected, &*run));
     let mut all = Vec::from_iter(draft.steps().iter().filter_map(of_line));
     all.extend(surprises.map(|anomaly| of_anomaly(&anomaly, &draft, &*run)));
-    all.extend(unannounced_losses(&draft, &expected, &*run));
+    let losses = unannounced_losses(&draft, &expected, &*run);
+    all.extend(losses.into_iter().map(|write| of_loss(write, &draft, &*run)));
     all.sort_by_key(|failure| failure.line);
     Ok(all)
 }
 
-/// The lost writes of which no line says so, and that no expected read of their key has missed.
-fn unannounced_losses(draft: &Draft, expected: &Expected, run: &dyn Run) -> Vec<Failure> {
-    let history = run.history();
-    let is_stale_read = |anomaly: &Anomaly, key| {
-        matches!(anomaly.cause, Cause::Answer(row) if history[row].operation.key == key)
-            && is_expected(anomaly, expected, run)
-    };
-    let lost = anomalies::lost_writes(run).into_iter().map(|row| &history[row]);
-    let failure = |write: &OpRow| {
-        let value = notation::with(run.names(), || shown_value(write.operation.value));
-        let reason = format!(
-            "The acknowledged write of {value} is lost. If that is intended, add `expect {value} is lost` at the end."
-        );
-        Failure { line: draft.line_of(draft.step_at_time(write.invoked.time)), exit: Exit::Violated, reason }
-    };
-    let is_announced = |write: &&OpRow| {
-        expected.is_lost(&write.operation)
-            || anomalies::find(draft, run).iter().any(|it| is_stale_read(it, write.operation.key))
-    };
-    lost.filter(|write| !is_announced(write)).map(failure).collect()
+fn of_loss(write: &OpRow, draft: &Draft, run: &dyn Run) -> Failure {
+    let value = notation::with(run.names(), || shown_value(write.operation.value));
+    let reason = format!(
+        "The acknowledged write of {value} is lost. If that is intended, add `expect {value} is lost` at the end."
+    );
+    Failure { line: draft.line_of(draft.step_at_time(write.invoked.time)), exit: Exit::Violated, reason }
 }
 
 fn of_line(line: &LineResult) -> Option<Failure> {
     let reason = format!("{}: {} {}", line.text, line.verdict.heading()?, line.sentences.join(" "));
     Some(Failure { line: line.number, exit: Exit::NotAsExpected, reason })
-}
-
-fn is_expected(anomaly: &Anomaly, expected: &Expected, run: &dyn Run) -> bool {
-    let latest_read = |time: SimTime| {
-        run.history().iter().rposition(|it| it.operation.is_read() && it.invoked.time <= time)
-    };
-    match anomaly.cause {
-        Cause::Property(property) => expected.violated.contains(&property),
-        Cause::Answer(row) => expected.read_results.iter().any(|time| latest_read(*time) == Some(row)),
-        Cause::Unchecked => false,
-    }
 }
 
 fn of_anomaly(anomaly: &Anomaly, draft: &Draft, run: &dyn Run) -> Failure {

@@ -18,12 +18,14 @@ use netsplit_sim::describe::notation::{self, Names};
 use netsplit_sim::id::Step;
 use netsplit_sim::run::{Run, Stopped};
 use netsplit_view::format;
+use netsplit_view::summary::Summary;
 
 use crate::arguments::RunArguments;
 use crate::diagnostics;
 use crate::exit::{self, Exit};
 use crate::expected::{self, Checked};
 use crate::files;
+use crate::inconsistency;
 use crate::progress::Progress;
 use crate::report::{self, Report};
 use crate::source;
@@ -72,6 +74,7 @@ fn once(arguments: &RunArguments, out: &mut dyn Write, err: &mut dyn Write) -> R
         }
     }
     let has_expectations = !opened.record.expect.is_empty();
+    let may_be_inconsistent = inconsistency::is_declared(&opened.record);
     let mut target = Target::settle(arguments.seed, arguments.until, &mut opened);
     let mut run = open(&opened.record)?;
     let mut progress = Progress::begin();
@@ -99,22 +102,38 @@ fn once(arguments: &RunArguments, out: &mut dyn Write, err: &mut dyn Write) -> R
         )?;
     }
     let holds = lines.iter().flatten().all(|line| line.verdict == Verdict::Holds);
-    let report =
-        Report { opened: &opened, run: &*run, checked: &checked, lines: lines.as_deref(), departure };
+    let numbers = (!arguments.json && !format::uses_letters(run.history())).then(Names::default);
+    let names = run.names().or(numbers.as_ref());
+    let summary = notation::with(names, || Summary::of(&*run, &opened.record));
+    let report = Report {
+        opened: &opened,
+        run: &*run,
+        summary: &summary,
+        checked: &checked,
+        lines: lines.as_deref(),
+        departure,
+    };
     if arguments.digest {
         report.digest(out)?;
     } else if arguments.json {
-        notation::with(run.names(), || report.json(out))?;
+        notation::with(names, || report.json(out))?;
         report.warnings(err)?;
     } else {
-        let numbers = (!format::uses_letters(run.history())).then(Names::default);
-        notation::with(run.names().or(numbers.as_ref()), || report.whole(out))?;
+        notation::with(names, || report.whole(out))?;
     }
-    Ok(match departure {
-        Some(_) => Exit::Differs,
-        None => Exit::of_run(!run.violations().is_empty(), holds && checked.iter().all(Checked::is_met))
-            .with(Exit::of_settings(&opened.record)),
-    })
+    if departure.is_some() {
+        return Ok(Exit::Differs);
+    }
+    let exit = Exit::of_run(!run.violations().is_empty(), holds && checked.iter().all(Checked::is_met))
+        .with(Exit::of_settings(&opened.record));
+    if may_be_inconsistent || exit == Exit::Violated {
+        return Ok(exit);
+    }
+    let of_history = inconsistency::of_run(&opened.record, &*run, &summary)?;
+    if of_history == Exit::Violated && !arguments.digest {
+        writeln!(err, "netsplit: {}", inconsistency::advice(&opened.record))?;
+    }
+    Ok(exit.with(of_history))
 }
 
 /// Where this run diverges from the one that the link's author saw, if the link has a fingerprint.

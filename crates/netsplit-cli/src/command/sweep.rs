@@ -1,5 +1,6 @@
 //! `netsplit sweep`: runs one scenario with many seeds on all cores, and merges shards.
 
+use std::collections::BTreeMap;
 use std::io::{BufWriter, Write};
 use std::path::{Path, PathBuf};
 
@@ -7,9 +8,10 @@ use anyhow::{Context, Result, ensure};
 use netsplit_checkers::search::Budget;
 use netsplit_explore::batch::{Sample, Shortfalls};
 use netsplit_explore::sweep::{self, Form, Outliers, Plan, Row, Seeds};
-use netsplit_scenarios::document::expectation::Claim;
+use netsplit_scenarios::document::expectation::{Answer, Claim};
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::measure::Measure;
+use netsplit_scenarios::registry::judge;
 use netsplit_sim::time::SimTime;
 
 use super::study;
@@ -17,6 +19,7 @@ use crate::arguments::{SetArguments, SweepArguments, SweepCommand};
 use crate::driver::drive;
 use crate::exit::Exit;
 use crate::files;
+use crate::inconsistency;
 use crate::outliers;
 use crate::progress::Progress;
 use crate::source;
@@ -67,24 +70,34 @@ pub(super) fn form_of(path: &Path) -> Form {
 fn swept(what: &str, arguments: &SweepArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
     let measures = measures(arguments)?;
     let mut record = changed(what, arguments, err)?;
+    let (claims, required) = claims(arguments, &record);
     if let Some(until) = arguments.until {
         record.set_until(until);
-    }
-    let mut claims: Vec<_> = arguments.judge.iter().copied().flatten().collect();
-    if arguments.judge.is_empty() && !record.scenario.has_map() {
-        claims.push(Claim("linearizable"));
     }
     let plan = Plan::new(&record, &claims, Budget(arguments.steps))?.of_reads(arguments.reads());
     let seeds = arguments.seeds()?.unwrap_or(Seeds::new(0..1_000)?).of_shard(arguments.shard);
     let Some(path) = &arguments.out else {
-        return conclude(&rows(&plan, &seeds, &measures, Form::Csv, out)?, &record, err);
+        return conclude(&rows(&plan, &seeds, &measures, Form::Csv, out)?, &required, &record, err);
     };
     let name = || path.display().to_string();
     let mut file = BufWriter::new(files::create(path)?);
     let found = rows(&plan, &seeds, &measures, form_of(path), &mut file).with_context(name)?;
     file.flush().with_context(name)?;
     outliers::tell(&plan, seeds.count(), &found.outliers, out)?;
-    conclude(&found, &record, err)
+    conclude(&found, &required, &record, err)
+}
+
+/// The claims that get a column, and those of them that every seed must meet.
+fn claims(arguments: &SweepArguments, record: &RunRecord) -> (Vec<Claim>, Vec<Claim>) {
+    if !arguments.judge.is_empty() {
+        let named = Vec::from_iter(arguments.judge.iter().copied().flatten());
+        return (named.clone(), named);
+    }
+    let own = judge::shown_claim(&record.scenario).map(|claim| Claim(claim.name()));
+    let usual = (!record.scenario.has_map()).then_some(Claim("linearizable"));
+    let mut columns = Vec::from_iter(usual.into_iter().chain(own));
+    columns.dedup();
+    (columns, Vec::from_iter(own.filter(|_| !inconsistency::is_declared(record))))
 }
 
 /// The results of a sweep other than its rows.
@@ -92,6 +105,9 @@ fn swept(what: &str, arguments: &SweepArguments, out: &mut dyn Write, err: &mut 
 struct SweepSummary {
     violated: bool,
     unfinished: bool,
+    /// By claim, the first seed that violates it.
+    inconsistent: BTreeMap<&'static str, u64>,
+    has_given_up: bool,
     outliers: Outliers,
     shortfalls: Shortfalls,
 }
@@ -100,14 +116,32 @@ impl SweepSummary {
     fn add(&mut self, plan: &Plan, row: &Row, sample: &Sample) {
         self.violated |= !row.violated.is_empty();
         self.unfinished |= sample.verdict.stopped.is_some();
+        for (claim, _) in plan.judged().iter().zip(&row.verdicts).filter(|(_, it)| **it == Answer::Violation)
+        {
+            self.inconsistent.entry(claim.name()).or_insert(row.seed);
+        }
+        self.has_given_up |= sample.verdict.has_given_up;
         self.shortfalls.add(sample);
         self.outliers.add_measured(plan, row, sample);
     }
 }
 
-fn conclude(found: &SweepSummary, record: &RunRecord, err: &mut dyn Write) -> Result<Exit> {
+fn conclude(
+    found: &SweepSummary,
+    required: &[Claim],
+    record: &RunRecord,
+    err: &mut dyn Write,
+) -> Result<Exit> {
     found.shortfalls.clauses().iter().try_for_each(|clause| writeln!(err, "netsplit: {clause}"))?;
-    Ok(Exit::of_run(found.violated, !found.unfinished).with(Exit::of_settings(record)))
+    let broken = required.iter().find_map(|claim| found.inconsistent.get_key_value(claim.0));
+    if let Some((claim, seed)) = broken {
+        writeln!(
+            err,
+            "netsplit: the history of seed {seed} violates the model {claim}; --judge chooses the models"
+        )?;
+    }
+    let is_decided = !found.unfinished && (required.is_empty() || !found.has_given_up);
+    Ok(Exit::of_run(found.violated || broken.is_some(), is_decided).with(Exit::of_settings(record)))
 }
 
 /// Writes all rows, in seed order.

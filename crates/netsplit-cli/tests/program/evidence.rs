@@ -67,7 +67,8 @@ fn a_failed_grade_tells_its_story_and_our_checks_get_no_warning() {
         netsplit(&["check-solution", "--exercise", "linearizable-register", &solution, "--seed", "1"]);
     assert!(graded.err.contains("c1 writes A. n3 waits for n1 and n2."), "{graded:?}");
     let replayed = netsplit(&["run", graded.out.lines().last().unwrap_or_default().trim()]);
-    assert!(replayed.out.contains("✗ Not consistent") && replayed.err.is_empty(), "{replayed:?}");
+    assert!(replayed.out.contains("✗ Not consistent") && replayed.code == 1, "{replayed:?}");
+    assert!(replayed.err.lines().all(|line| line.contains("the history is inconsistent")), "{replayed:?}");
 }
 
 #[test]

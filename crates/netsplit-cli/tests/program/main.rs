@@ -22,6 +22,7 @@ mod grading;
 mod help;
 mod histories;
 mod ignoring;
+mod inconsistency;
 mod judging;
 // The examples are written for a POSIX shell.
 #[cfg(unix)]

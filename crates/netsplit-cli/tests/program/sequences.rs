@@ -15,9 +15,9 @@ fn on(lines: &str, command: &str) -> Called {
 #[test]
 fn each_command_has_its_exit_code_and_the_authors_words() {
     for (lines, command, code, expected) in [
-        (STALE, "run", 0, "Bob read full after 100 was written"),
-        (STALE, "run", 0, "stock=full"),
-        (STALE, "run", 0, "c2 is the client of lines 2 and 4."),
+        (STALE, "run", 1, "Bob read full after 100 was written"),
+        (STALE, "run", 1, "stock=full"),
+        (STALE, "run", 1, "c2 is the client of lines 2 and 4."),
         (ENDS_EARLY, "run", 3, "! The sequence ends at line 5"),
         ("cp 2; cut S1 | S2; Al writes A at S1; Al reads at S2", "run", 0, "! Unanswered: lines 3 and 4"),
         (
@@ -46,11 +46,11 @@ fn each_command_has_its_exit_code_and_the_authors_words() {
 
 #[test]
 fn its_link_and_its_scenario_give_the_same_report_and_its_trace_replays() {
-    let report = on(STALE, "run").out;
+    let Called { out: report, err, .. } = on(STALE, "run");
     let scenario = file_with("saved-sequence.json", &on(STALE, "export --format scenario").out);
     for saved in [report.lines().last().expect("a link"), &scenario] {
         let called = netsplit(&["run", saved]);
-        assert_eq!((&called.out, called.err.as_str()), (&report, ""));
+        assert_eq!((&called.out, &called.err), (&report, &err));
     }
     let trace = file_with("sequence.jsonl", &on(STALE, "export --format trace").out);
     assert_eq!(netsplit(&["replay", &trace]).code, 0);

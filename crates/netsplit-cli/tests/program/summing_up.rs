@@ -65,7 +65,7 @@ fn behind_one_wall_cp_is_unavailable_and_ap_and_ca_are_inconsistent() {
             "✗ “Single primary”",
         ],
     );
-    assert_eq!([cp.code, ap.code, ca.code], [0, 0, 1], "only a property changes the exit code");
+    assert_eq!([cp.code, ap.code, ca.code], [0, 1, 1], "an outage does not change the exit code");
 }
 
 #[test]

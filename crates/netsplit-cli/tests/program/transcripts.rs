@@ -18,9 +18,10 @@ fn called(words: &str, text: &str) -> Called {
 }
 
 #[test]
-fn an_answer_fails_only_check_and_an_expectation() {
+fn each_command_has_its_exit_code() {
     for (words, text, more, code, expected) in [
-        ("run", STALE, "", 0, "Not linearizable."),
+        ("run", STALE, "", 1, "Not linearizable."),
+        ("run", STALE, "; expect not linearizable", 0, "Not linearizable."),
         ("run", STALE, "; expect linearizable", 3, "Not met."),
         ("run", OVERTAKEN, "", 0, "FIFO order is violated"),
         ("run", "history; C1:\t|-Wx1-|", "", 2, "line 2: at column 4, a tab"),

@@ -90,7 +90,7 @@ fn an_order_that_is_not_done_is_reported_by_every_command() {
 #[test]
 fn no_verdict_improves_by_forgetting() {
     check(&[
-        ("run lost-write", 0, "✗ 1 acknowledged write is lost"),
+        ("run lost-write", 1, "✗ 1 acknowledged write is lost"),
         ("run order-refused", 0, "? Order refused at 1.010 s"),
         ("run evicted-events", 3, "never; found: 52"),
         ("run evicted-operations", 3, "4 of 4 expectations of this scenario are not met"),
@@ -109,7 +109,7 @@ fn no_verdict_improves_by_forgetting() {
 fn an_unsupported_operation_is_refused_and_counts_as_failed() {
     check(&[
         ("ask unsupported --seed 1 --require failed<=0%", 1, "2 failed"),
-        ("run unsupported-in-script", 0, "but it answered instead of refusing"),
+        ("run unsupported-in-script", 1, "but it answered instead of refusing"),
     ]);
     let document = std::fs::read_to_string(path("unsupported-in-script")).unwrap();
     for classic in [

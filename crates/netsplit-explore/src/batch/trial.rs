@@ -53,6 +53,8 @@ pub struct Verdict {
     pub violated: Vec<String>,
     /// One for each claim. They are unknown if the history was too long to keep.
     pub claims: Vec<Answer>,
+    /// Whether a claim is unknown because its check gave up, and not merely for lack of reads.
+    pub has_given_up: bool,
     /// Counted only if the history is checked.
     pub staleness: Staleness,
     /// Whether an acknowledged write is only on crashed servers, if that is checked.
@@ -181,6 +183,7 @@ impl Trial {
             (Some(check), Some(history)) => {
                 if let Some(verdict) = check.run(steps.into()) {
                     let judgement = Judgement::of_history(history, &verdict);
+                    self.sample.verdict.has_given_up |= Answer::of(&verdict) == Answer::Unknown;
                     answers.push(if judgement.doubt().is_some() {
                         Answer::Unknown
                     } else {
@@ -197,7 +200,10 @@ impl Trial {
             (None, Some(history)) => {
                 self.check = Some(search::begin(claim.of(model), Arc::clone(history), Budget(checks.steps)));
             }
-            (_, None) => answers.push(Answer::Unknown),
+            (_, None) => {
+                self.sample.verdict.has_given_up = true;
+                answers.push(Answer::Unknown);
+            }
         }
         false
     }
