@@ -22,6 +22,9 @@ pub struct Pacing {
     /// After a wall is removed, workloads only read for this long, which shows the value that has won.
     #[serde(default)]
     pub read_after_heal: SimDuration,
+    /// The clients take turns. A request that has no answer after this long no longer holds up the next client.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub turn: Option<SimDuration>,
 }
 
 impl Pacing {

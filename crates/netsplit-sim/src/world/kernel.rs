@@ -24,7 +24,7 @@ use crate::time::SimTime;
 use super::flight::{Flight, by_identity};
 use super::host::{ClientSlot, Host, RunningTimer, ServerSlot, Waiting};
 use super::links::Links;
-use super::pacing::Holds;
+use super::pacing::{Holds, Turns};
 use super::participants::{Call, ClientInput, Output, Participants, ServerInput};
 use super::payload::Payload;
 use super::requests::Request;
@@ -53,6 +53,7 @@ pub(crate) struct Kernel<N: ?Sized = dyn Participants> {
     pub(super) trace: Digest,
     pub(super) telemetry: Rc<Telemetry>,
     pub(super) holds: Holds,
+    pub(super) turns: Turns,
     /// The step in which a fault last began or ended.
     pub(super) last_fault: Option<Step>,
     /// The user whose handler ran in this step.
@@ -110,6 +111,7 @@ impl<N> Kernel<N> {
             trace: Digest(0),
             telemetry: Rc::default(),
             holds: Holds::default(),
+            turns: Turns::default(),
             last_fault: None,
             acting_user: None,
             output: Output::default(),

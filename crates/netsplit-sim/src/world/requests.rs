@@ -106,6 +106,7 @@ impl Kernel {
         let via = spec.roaming.then(|| self.route(id, index));
         self.client_slot_mut(id).arrivals += 1;
         self.schedule_request(id, at, Request::first(operation, via, true, at));
+        self.end_turn(id, at);
     }
 
     /// The server that a roaming client contacts for an operation.
