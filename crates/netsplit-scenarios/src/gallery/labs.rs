@@ -106,7 +106,8 @@ impl Lab {
         let old = &mut record.scenario;
         if old.extension.pacing.is_none() {
             // It is no longer tuned, so only the preset changes.
-            let preset = presets::names(&old.protocol)[usize::from(is_real)];
+            let all = presets::all_names(&old.protocol);
+            let preset = all[if is_real { all.len() - 1 } else { 0 }];
             presets::set(old, presets::PARAMETER, presets::parse(preset));
             return fit_to_regions(record);
         }
@@ -125,26 +126,26 @@ impl Lab {
     /// Replaces this lab's tuning, which suits only its own network and load, with the ordinary settings that the
     /// command line has too. Settings that the user has changed stay.
     pub fn untune(self, record: &mut RunRecord) {
-        fn reset<T: PartialEq>(own: &mut T, tuned: &T, ordinary: T) {
-            if own == tuned {
-                *own = ordinary;
-            }
-        }
-        let is_real = is_real(&record.scenario);
-        let Some((tuned, mut ordinary)) = self.scenario(is_real).zip(scenario(self.superseded[0])) else {
-            return;
-        };
-        for (name, value) in real_values(&ordinary.protocol).into_iter().filter(|_| is_real) {
-            ordinary.set_param(name, value);
-        }
         let own = &mut record.scenario;
+        let Some(mut ordinary) = scenario(self.superseded[0]) else { return };
+        let path = self.real.filter(|_| is_real(own)).map_or(self.paths[0], |real| real.path);
+        // A link may have the tuning of an earlier revision.
+        let tunings = revisions(path);
+        if is_real(own) {
+            let preset = presets::all_names(&own.protocol)[1 + usize::from(presets::is_current(own))];
+            presets::set(&mut ordinary, presets::PARAMETER, presets::parse(preset));
+        }
         for (name, value) in ordinary.params {
-            if own.params.get(&name) == tuned.params.get(&name) {
+            if tunings.iter().any(|tuned| own.params.get(&name) == tuned.params.get(&name)) {
                 own.set_param(&name, value);
             }
         }
-        reset(&mut own.seed, &tuned.seed, ordinary.seed);
-        reset(&mut own.network, &tuned.network, ordinary.network);
+        if tunings.iter().any(|tuned| own.seed == tuned.seed) {
+            own.seed = ordinary.seed;
+        }
+        if tunings.iter().any(|tuned| own.network == tuned.network) {
+            own.network = ordinary.network;
+        }
         for (client, ordinary) in own.clients.iter_mut().zip(ordinary.clients.iter().cycle()) {
             client.workload.clone_from(&ordinary.workload);
         }
@@ -179,6 +180,11 @@ pub fn fit_to_regions(record: &mut RunRecord) {
 
 fn scenario(path: &str) -> Option<Scenario> {
     Some(gallery::find(path)?.record().ok()?.scenario)
+}
+
+fn revisions(path: &str) -> Vec<Scenario> {
+    let records = gallery::find(path).into_iter().flat_map(|item| (1..).map_while(|at| item.record_at(at)));
+    records.flatten().map(|record| record.scenario).collect()
 }
 
 fn real_values(protocol: &str) -> Vec<(&'static str, ParamValue)> {

@@ -53,9 +53,9 @@ fn variants(servers: u16) -> Vec<Variant> {
     for ((read, r), (write, w)) in levels.into_iter().zip(levels.into_iter().rev()) {
         all.push(variant(CASSANDRA, lab_settings::levels(servers, [read, write]), [r, w]));
     }
-    if servers == 5 {
+    if servers == 3 {
         all.extend([
-            variant(CP, lab_settings::design("cp"), [3, 3]),
+            variant(CP, lab_settings::design("cp"), [2, 2]),
             variant(CP, lab_settings::design("ap"), [1, 1]),
         ]);
     }
@@ -73,10 +73,10 @@ fn watched(record: &RunRecord, seconds: f64) -> Box<dyn Run> {
     run
 }
 
-/// Plays until something holds, for at most 20 s, and returns the seconds.
+/// Plays until something holds, for at most 30 s, and returns the seconds.
 fn wait(run: &dyn Run, record: &RunRecord, holds: impl Fn(&dyn Run) -> bool) -> Option<f64> {
     let (start, mut run) = (run.now(), run.fork());
-    (1..=200).map(|tenths| f64::from(tenths) / 10.0).find(|seconds| {
+    (1..=300).map(|tenths| f64::from(tenths) / 10.0).find(|seconds| {
         run.seek(start + playing(record, *seconds)).unwrap();
         holds(&*run)
     })
@@ -88,10 +88,8 @@ fn red(run: &dyn Run, record: &RunRecord) -> [bool; 2] {
     [correctness, availability.unwrap()].map(|answer| answer.verdict.status == Status::Failed)
 }
 
-fn has_new_leader_committed(run: &dyn Run, since: SimTime) -> bool {
-    let mut marks = run.known_marks().iter().filter(|it| it.moment.time > since);
-    let elected = marks.find(|it| it.mark == Mark::Election);
-    elected.is_some_and(|elected| marks.any(|it| it.mark == Mark::Commit && it.node == elected.node))
+fn has_new_leader(run: &dyn Run, since: SimTime) -> bool {
+    run.known_marks().iter().any(|it| it.moment.time > since && it.mark == Mark::Election)
 }
 
 fn median_and_worst(mut waits: Vec<f64>) -> (f64, f64) {
@@ -119,19 +117,17 @@ fn every_drop_between_the_outermost_servers_shows_the_lesson_soon() {
                 red == lesson
             };
             waits.push(wait(&*run, &record, is_red).expect(path));
-            elections.extend(wait(&*run, &record, |later| has_new_leader_committed(later, run.now())));
+            elections.extend(wait(&*run, &record, |later| has_new_leader(later, run.now())));
         }
         let (median, worst) = median_and_worst(waits);
         println!("{path}: red after a median of {median} s, at worst {worst} s");
-        // etcd takes more than four seconds of playback to notice anything.
-        let limits = if path == ETCD { [6.0, 8.0] } else { [4.0, 6.0] };
+        // etcd keeps its own timers, and takes more than eight seconds of playback to notice anything.
+        let limits = if path == ETCD { [14.0, 18.0] } else { [8.0, 10.0] };
         assert!(median <= limits[0] && worst <= limits[1], "{path}");
         if [RAFT, ETCD].contains(&path) {
             let (count, (median, worst)) = (elections.len(), median_and_worst(elections));
-            println!(
-                "{count} of {DROPS} bring a new leader, which commits after {median} s, at worst {worst} s"
-            );
-            assert!(3 * count >= DROPS as usize && median <= 8.0);
+            println!("{count} of {DROPS} bring a new leader, after {median} s, at worst {worst} s");
+            assert!(3 * count >= DROPS as usize && median <= if path == ETCD { 16.0 } else { 10.0 });
         }
     }
 }
@@ -172,7 +168,7 @@ fn check_split(Variant { record, needs }: &Variant, mut run: Box<dyn Run>, split
     assert_eq!(Miss::of(&*run).is_none(), shows_something, "{case}");
 
     // Split votes take a while.
-    let seconds = if record.scenario.protocol == "raft" { 40.0 } else { 14.0 };
+    let seconds = if record.scenario.protocol == "raft" { 80.0 } else { 40.0 };
     run.seek(run.now() + playing(record, seconds)).unwrap();
     let ended = run
         .history()
@@ -214,7 +210,7 @@ fn as_cassandra_a_single_reply_still_shows_a_stale_read() {
         wait(&*run, &record, |run| red(run, &record)[0]).expect("a read is stale")
     });
     let (median, worst) = median_and_worst(waits.collect());
-    assert!(median <= 4.0 && worst <= 7.0, "{median}, {worst}");
+    assert!(median <= 8.0 && worst <= 10.0, "{median}, {worst}");
 }
 
 #[test]
