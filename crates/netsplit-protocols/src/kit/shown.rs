@@ -78,6 +78,11 @@ pub(crate) fn value_label(value: Value) -> MessageLabel {
     MessageLabel::Carries(shown_value(value))
 }
 
+/// The label of a client's request to read.
+pub(crate) fn read_label() -> MessageLabel {
+    MessageLabel::Content(say!("read").to_owned())
+}
+
 /// The label of a message that carries an operation: the value, if it writes one.
 pub(crate) fn operation_label(operation: &Operation) -> MessageLabel {
     if operation.is_read() {

@@ -153,6 +153,7 @@ impl Describe for MultiPaxos {
             Message::Promise { .. } => MessageLabel::Yes,
             Message::Refused { .. } => MessageLabel::No,
             Message::Accept { command: Some(request), .. } => operation_label(&request.operation),
+            Message::Accepted { .. } => MessageLabel::Acknowledgement,
             Message::Heartbeat { .. } => MessageLabel::Background,
             Message::Client(message) => message.label(),
             _ => MessageLabel::Kind,

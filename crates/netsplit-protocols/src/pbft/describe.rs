@@ -34,6 +34,7 @@ impl Describe for Pbft {
             .with_candidates([role::WAITING])
             .with_liars([role::LYING_PRIMARY, role::LIAR])
             .with_log(LogKind::Slots)
+            .with_phases()
             .with_requests([kind::REQUEST])
             .with_evidence(super::evidence::EVIDENCE)
     }

@@ -137,7 +137,7 @@ messages! { Message;
     STORE: Message::Store(..) => "store", "store", 'S', Lead;
     STORE_REPLY: Message::StoreReply(_) => "store reply", "stored", 's', Assent;
     REPLICATE: Message::Replicate(..) => "replicate", "replicate", 'R', Lead;
-    COMPARE: Message::Compare(_) => "compare", "same?", '?', Info;
+    COMPARE: Message::Compare(_) => "compare", "compare", '?', Info;
     EXCHANGE: Message::Exchange(_) => "exchange", "exchange", 'E', Info;
     HEARTBEAT: Message::Heartbeat(..) => "heartbeat", "heartbeat", 'h', Lead;
     HEARTBEAT_REPLY: Message::HeartbeatReply(_) => "heartbeat reply", "here", 'r', Assent;

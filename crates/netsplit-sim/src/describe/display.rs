@@ -26,6 +26,8 @@ pub enum MessageLabel {
     Kind,
     /// Nothing, and it is so frequent that even the name of its kind would distract.
     Background,
+    /// Nothing: it only confirms that another message has arrived.
+    Acknowledgement,
     /// The value or the count that it carries.
     Carries(String),
     /// Content that needs no introduction by its kind.

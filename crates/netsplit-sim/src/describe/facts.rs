@@ -23,6 +23,7 @@ pub struct Facts {
     liveness: Vec<u16>,
     client_params: &'static [&'static str],
     has_deletes: bool,
+    has_phases: bool,
     shows_replicas: bool,
     is_leaderless: bool,
     log: Option<LogKind>,
@@ -86,6 +87,12 @@ impl Facts {
     #[must_use]
     pub fn with_deletes(self, has_deletes: bool) -> Self {
         Self { has_deletes, ..self }
+    }
+
+    /// Says that servers pass one value through several phases, so that a message's kind matters as much as its value.
+    #[must_use]
+    pub fn with_phases(self) -> Self {
+        Self { has_phases: true, ..self }
     }
 
     /// Says that [`Describe::replicas`](super::Describe::replicas) lists every key that a running server holds.
@@ -186,6 +193,11 @@ impl Facts {
     /// Whether the parameter with this name belongs to clients.
     pub fn is_client_param(&self, name: &str) -> bool {
         self.client_params.contains(&name)
+    }
+
+    /// Whether servers pass one value through [several phases](Self::with_phases).
+    pub fn has_phases(&self) -> bool {
+        self.has_phases
     }
 
     /// Whether clients can delete.

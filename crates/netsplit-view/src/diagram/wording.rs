@@ -40,7 +40,9 @@ pub(crate) fn label(run: &dyn Run, sent: &Sent) -> String {
         (None, MessageLabel::Content(content)) => return content,
         (None, MessageLabel::Yes) => "✓".to_owned(),
         (None, MessageLabel::No) => "✗".to_owned(),
-        (None, MessageLabel::Kind | MessageLabel::Background) => return name.to_owned(),
+        (None, MessageLabel::Kind | MessageLabel::Background | MessageLabel::Acknowledgement) => {
+            return name.to_owned();
+        }
     };
     clocks::stamped(run, format!("{name} {content}"), run.display().message_timestamp(sent.id))
 }

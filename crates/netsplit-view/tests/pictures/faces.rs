@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_sim::intervention::Intervention;
-use netsplit_view::stage::faces::{Face, Ink, arrange, fan_out, message_at, unnamed_kinds};
+use netsplit_view::stage::faces::{Face, Ink, Shape, arrange, fan_out, message_at, unnamed_kinds};
 use netsplit_view::stage::flights::{Dot, DotLook, Flights, Motion};
 
 use super::stories::{Story, of_gallery};
@@ -33,10 +33,12 @@ fn a_message_shows_what_it_carries_along_its_whole_way() {
     for (path, word, is_refusal) in [
         ("raft/split-vote", "✓ vote", false),
         ("raft/split-vote", "✗ no", true),
-        ("raft/leader-crash", "entries A", false),
+        ("raft/leader-crash", "A", false),
         ("multi-paxos/minority-leader", "✓ promise", false),
-        ("quorum-replication/stale-read", "answer A", false),
-        ("register/lab-cp", "store A", false),
+        ("quorum-replication/stale-read", "A", false),
+        ("register/lab-cp", "A", false),
+        ("register/lab-cp", "read", false),
+        ("pbft/four-servers", "prepare A", false),
         ("script/lamports-clock", "1", false),
         ("script/causal-store", "Pizza?", false),
         ("script/ring-election", "number 968", false),
@@ -51,15 +53,16 @@ fn a_message_shows_what_it_carries_along_its_whole_way() {
 }
 
 #[test]
-fn a_quiet_message_has_no_word_and_the_legend_names_it() {
+fn routine_messages_are_small_and_a_lab_needs_no_legend() {
     assert!(words("script/bully-election").iter().all(|(word, _)| word != "are you normal"));
-    let (mut story, mut unnamed) = (of_gallery("script/swim-indirect"), BTreeSet::new());
+    let (mut story, mut shapes) = (of_gallery("raft/lab"), BTreeMap::new());
     for _ in 0..500 {
         story.pass(4);
-        let kinds = unnamed_kinds(&*story.run, &story.scene).into_iter();
-        unnamed.extend(kinds.map(|kind| story.run.about().messages[usize::from(kind)].short));
+        assert_eq!(unnamed_kinds(&*story.run, &story.scene), []);
+        let (dots, faces) = arranged(&story);
+        shapes.extend(dots.iter().zip(faces).map(|(dot, face)| (dot.letter, face.shape)));
     }
-    assert_eq!(unnamed, BTreeSet::from(["ack", "ping"]));
+    assert_eq!(['h', 'r', 'A'].map(|letter| shapes[&letter]), [Shape::Speck, Shape::Ring, Shape::Tile]);
 }
 
 #[test]

@@ -8,7 +8,7 @@ use netsplit_sim::protocol::Message as _;
 use netsplit_words::{say, word};
 
 use super::{field, in_a_diagram, shown_dot, shown_object, shown_set, shown_vector};
-use crate::kit::shown::{briefly, value_label};
+use crate::kit::shown::{briefly, read_label, value_label};
 use crate::quorum_replication::message::{
     Action, Batch, Exchange, Manner, Message, Outcome, ReplicaWrite, Request, Tree,
 };
@@ -55,7 +55,7 @@ pub(in crate::quorum_replication) fn label(message: &Message) -> MessageLabel {
         Message::Reply(_, object) | Message::Repair(_, object) => of_object(object),
         Message::Request(_, manner) if manner.deletes => MessageLabel::Kind,
         Message::Request(request, _) => match request.action {
-            Action::Get => MessageLabel::Kind,
+            Action::Get => read_label(),
             Action::Put(number) => value_label(Value::Number(number)),
         },
         Message::Answer(answer) => match &answer.result {
@@ -63,6 +63,7 @@ pub(in crate::quorum_replication) fn label(message: &Message) -> MessageLabel {
             Outcome::NotDone => MessageLabel::No,
             Outcome::Unknown => MessageLabel::Kind,
         },
+        Message::Ack(_) | Message::HandoffAck(_) => MessageLabel::Acknowledgement,
         Message::Ping | Message::Pong => MessageLabel::Background,
         _ => MessageLabel::Kind,
     }

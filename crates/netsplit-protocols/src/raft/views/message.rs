@@ -51,7 +51,7 @@ pub(in crate::raft) fn label(message: &Message) -> MessageLabel {
             }
         }
         Message::AppendEntriesReply(reply) => match reply.result {
-            AppendResult::Matched(_) => MessageLabel::Background,
+            AppendResult::Matched(_) => MessageLabel::Acknowledgement,
             AppendResult::Mismatched { .. } | AppendResult::StaleTerm => MessageLabel::No,
         },
         Message::ClientRequest(command) | Message::Proposal(_, command) => {

@@ -7,7 +7,7 @@ use netsplit_sim::protocol::Message as _;
 use netsplit_words::{say, word};
 
 use super::{field, shown_operation, shown_reading, shown_version};
-use crate::kit::shown::{briefly, operation_label, value_label};
+use crate::kit::shown::{briefly, operation_label, read_label, value_label};
 use crate::register::message::{Answer, ClientReply, Message, Refusal, Request, VersionInfo};
 use crate::register::state::State;
 use crate::register::types::{OpId, View};
@@ -104,6 +104,7 @@ pub(in crate::register) fn label(message: &Message) -> MessageLabel {
         Message::QueryReply(_, state) | Message::Store(_, _, state) | Message::Replicate(_, state) => {
             MessageLabel::Carries(shown_reading(state))
         }
+        Message::ClientRequest(request) if request.operation.is_read() => read_label(),
         Message::Forward(request) | Message::ClientRequest(request) => operation_label(&request.operation),
         Message::ClientReply(reply) => match reply.answer {
             // Without a version, the value may be a count, which has no letter.
@@ -111,6 +112,7 @@ pub(in crate::register) fn label(message: &Message) -> MessageLabel {
             Answer::Refused(_) => MessageLabel::No,
             _ => MessageLabel::Kind,
         },
+        Message::StoreReply(_) => MessageLabel::Acknowledgement,
         Message::Heartbeat(..) | Message::HeartbeatReply(_) | Message::Compare(_) => MessageLabel::Background,
         _ => MessageLabel::Kind,
     }

@@ -5,7 +5,9 @@ use netsplit_sim::run::Run;
 use netsplit_words::say;
 
 use crate::geometry::Point;
+use crate::stage::LegendKind;
 use crate::stage::board;
+use crate::stage::faces::unnamed_kinds;
 use crate::stage::node_picture::StorePicture;
 use crate::summary::{Finding, Status, Summary};
 use crate::text::sentence;
@@ -24,13 +26,18 @@ pub(super) fn rows(markup: &mut Markup, ground: &DrawContext) {
     }
 }
 
-/// Draws the legend for the symbols that have appeared up to the cursor.
+/// Draws the legend for the roles that have appeared up to the cursor, and for the messages that show only a letter.
 pub(super) fn legend(markup: &mut Markup, ground: &DrawContext, run: &dyn Run) {
     let at = Point::new(18.0, ground.board.element.height - 18.0);
     let cells =
         ground.content.picture.nodes.iter().any(|node| matches!(node.store, StorePicture::Log { .. }));
     let arcs = ground.content.picture.nodes.iter().any(|node| node.timer.is_some());
-    let beside = legend::draw(markup, ground.theme, at, &legend::seen(run));
+    let kinds = unnamed_kinds(run, &ground.scene);
+    let lettered =
+        Vec::from_iter(kinds.iter().filter_map(|kind| run.about().messages.get(usize::from(*kind))));
+    let mut items = legend::seen(run);
+    items.retain(|item| item.kind == LegendKind::Role || lettered.iter().any(|kind| kind.short == item.text));
+    let beside = legend::draw(markup, ground.theme, at, &items);
     legend::minor(markup, ground.theme, beside, cells, arcs);
 }
 

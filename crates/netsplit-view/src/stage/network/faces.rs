@@ -1,7 +1,11 @@
-//! What a message looks like: a word with what it carries, or else a disc with a letter.
+//! What a message looks like: a tile with the value that it carries, a word, a speck, or else a disc with a letter.
 //!
 //! That depends on the message and on the stage, but not on where the message is, so it looks the same all the way.
 
+use std::cell::LazyCell;
+
+use netsplit_scenarios::edit::code::is_script;
+use netsplit_sim::describe::Tone;
 use netsplit_sim::describe::display::MessageLabel;
 use netsplit_sim::id::{MessageId, NodeId};
 use netsplit_sim::run::Run;
@@ -9,7 +13,9 @@ use netsplit_words::say;
 
 use super::flights::{Dot, DotLook, FlightPath, dot_at};
 use crate::geometry::Point;
+use crate::stage::held_values::ValueColours;
 use crate::stage::layout::Sizes;
+use crate::stage::logs::tone_of_entry;
 use crate::stage::scene::Scene;
 use crate::svg::path_data::text_width;
 use crate::tokens;
@@ -22,6 +28,10 @@ pub const LEAST_WITH_LETTER: f64 = 6.0;
 pub const PILL_RIM: f64 = 1.5;
 /// How much of the stage's colour covers its inside.
 pub const PILL_PALENESS: f64 = 0.7;
+/// The radius of the corners of a tile, in pixels.
+const TILE_CORNER: f64 = 4.0;
+/// The most characters of a value on a tile.
+const TILE: usize = 3;
 /// The most characters of a word on a small stage.
 const BRIEF: usize = 7;
 /// The least width of a stage on which small servers are far enough apart for whole words.
@@ -34,8 +44,51 @@ const LANES: u8 = 3;
 pub struct Face {
     /// What is written in place of its letter.
     pub word: Option<String>,
+    /// Its outline.
+    pub shape: Shape,
     /// Its colour.
     pub ink: Ink,
+}
+
+/// The outline of a message.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Shape {
+    /// A disc around its letter, or a pill around its word.
+    #[default]
+    Round,
+    /// Its word is a value, which looks as it does in a log.
+    Tile,
+    /// An acknowledgement is small and hollow.
+    Ring,
+    /// A heartbeat or a probe is small and faint.
+    Speck,
+}
+
+impl Shape {
+    /// Its radius on a stage whose discs have this one.
+    pub fn radius(self, disc: f64) -> f64 {
+        match self {
+            Self::Round => disc,
+            Self::Tile => disc + 1.0,
+            Self::Ring => (disc * 0.45).max(3.0),
+            Self::Speck => (disc * 0.35).max(2.5),
+        }
+    }
+
+    /// The radius of the corners around a word.
+    pub fn corner(self, disc: f64) -> f64 {
+        if self == Self::Tile { TILE_CORNER } else { disc }
+    }
+
+    /// How opaque it is while it is in flight.
+    pub fn opacity(self) -> f64 {
+        if self == Self::Speck { 0.45 } else { 1.0 }
+    }
+
+    /// Whether it has neither a letter, a word nor a tail.
+    pub const fn is_small(self) -> bool {
+        matches!(self, Self::Ring | Self::Speck)
+    }
 }
 
 /// Where the colour of a message comes from.
@@ -44,10 +97,19 @@ pub enum Ink {
     /// Its kind.
     #[default]
     Kind,
+    /// The value that it carries, in the colour that it has in a replica or a log.
+    Value(Tone),
     /// It refuses something.
     Refusal,
     /// A Byzantine sender has made it up or altered it.
     Lie,
+}
+
+impl Ink {
+    /// Whether a word stands on a pale ground. Small letters are hard to read on the colour of a kind or a value.
+    pub const fn is_pale(self) -> bool {
+        matches!(self, Self::Kind | Self::Value(_))
+    }
 }
 
 impl Face {
@@ -57,23 +119,41 @@ impl Face {
             MessageLabel::No => Ink::Refusal,
             _ => Ink::Kind,
         };
+        // Duplicates and held messages are told by their rings.
+        if dot.count > 1 || !matches!(dot.look, DotLook::Plain | DotLook::Dying) {
+            return Self { ink, ..Self::default() };
+        }
+        let shape = if ink == Ink::Lie { Shape::Round } else { shape(run, label, room) };
         let mut kinds =
             run.about().messages.iter().filter(|kind| (kind.letter, kind.tone) == (dot.letter, dot.tone));
-        let kind = kinds.next().filter(|_| kinds.next().is_none()).map(|kind| kind.short);
-        // Duplicates and held messages are told by their rings.
-        let is_solid = dot.count == 1 && matches!(dot.look, DotLook::Plain | DotLook::Dying);
-        Self { word: is_solid.then(|| word(kind, label, room)).flatten(), ink }
+        let kind = kinds.next().filter(|_| kinds.next().is_none() && shape == Shape::Round);
+        Self { word: word(kind.map(|kind| kind.short), label, room), shape, ink }
+    }
+
+    /// Half its width on a stage whose discs have this radius, in pixels.
+    pub fn half_width(&self, disc: f64) -> f64 {
+        let padding = if self.shape == Shape::Tile { 4.0 } else { 6.0 };
+        let of_word = self.word.as_ref().map_or(0.0, |word| text_width(word, tokens::NOTE) / 2.0 + padding);
+        of_word.max(self.shape.radius(disc))
     }
 
     /// How much wider than a disc it is on each side, in pixels.
-    pub fn reach(&self, radius: f64) -> f64 {
-        self.word.as_ref().map_or(0.0, |word| (pill_width(word) / 2.0 - radius).max(0.0))
+    fn reach(&self, disc: f64) -> f64 {
+        (self.half_width(disc) - disc).max(0.0)
     }
 }
 
-/// The width of a message that is drawn as this word, in pixels.
-pub fn pill_width(word: &str) -> f64 {
-    text_width(word, tokens::NOTE) + 12.0
+fn shape(run: &dyn Run, label: &MessageLabel, room: Room) -> Shape {
+    match label {
+        MessageLabel::Background => Shape::Speck,
+        MessageLabel::Acknowledgement => Shape::Ring,
+        // The number in a script's message means nothing without the name of the message.
+        MessageLabel::Carries(_) if room == Room::Letter || is_script(run) => Shape::Round,
+        MessageLabel::Carries(value) if value.chars().count() <= TILE && !run.facts().has_phases() => {
+            Shape::Tile
+        }
+        _ => Shape::Round,
+    }
 }
 
 /// How much a message may say on a stage.
@@ -109,8 +189,13 @@ fn is_crowded(run: &dyn Run, messages: usize) -> bool {
 pub fn unnamed_kinds(run: &dyn Run, scene: &Scene) -> Vec<u8> {
     let mut flights = Vec::new();
     run.flights(&mut flights);
-    let has_names = Room::of(run, scene, flights.len()) == Room::Full;
-    flights.retain(|flight| !has_names || run.display().message_label(flight.id) == MessageLabel::Background);
+    if !is_crowded(run, flights.len()) {
+        let room = Room::of(run, scene, flights.len());
+        flights.retain(|flight| {
+            let label = run.display().message_label(flight.id);
+            room != Room::Full && shape(run, &label, room) == Shape::Round
+        });
+    }
     flights.iter().map(|flight| flight.kind).collect()
 }
 
@@ -118,7 +203,7 @@ fn word(kind: Option<&str>, label: &MessageLabel, room: Room) -> Option<String> 
     let kind = kind.filter(|_| room == Room::Full);
     match (label, kind) {
         _ if room == Room::Letter => None,
-        (MessageLabel::Background, _) => None,
+        (MessageLabel::Background | MessageLabel::Acknowledgement, _) => None,
         (MessageLabel::Kind, kind) => kind.map(str::to_owned),
         (MessageLabel::Carries(value), Some(kind)) => Some(format!("{kind} {value}")),
         (MessageLabel::Content(value), Some(_)) => Some(value.clone()),
@@ -134,10 +219,15 @@ fn word(kind: Option<&str>, label: &MessageLabel, room: Room) -> Option<String> 
 pub fn arrange(run: &dyn Run, scene: &Scene, dots: &mut [Dot]) -> Vec<Face> {
     let (sizes, room) = (scene.layout.sizes(scene.size), Room::of(run, scene, dots.len()));
     let is_crowded = is_crowded(run, dots.len());
+    let colours = LazyCell::new(|| ValueColours::of_single_key(run));
     let arranged = |dot: &mut Dot| {
         // Finding a message takes time in proportion to their number.
         let label = if is_crowded { MessageLabel::Kind } else { run.display().message_label(dot.id) };
-        let face = Face::of(dot, run, &label, room);
+        let mut face = Face::of(dot, run, &label, room);
+        if let (Shape::Tile, MessageLabel::Carries(value)) = (face.shape, &label) {
+            face.ink =
+                colours.tone(value).or_else(|| tone_of_entry(run, dot.id)).map_or(face.ink, Ink::Value);
+        }
         if face.word.is_some() {
             keep_off_nodes(dot, face.reach(sizes.dot), scene, sizes);
         }

@@ -1,11 +1,14 @@
 //! Colours the replicas of a single key by the value that they hold. The value is also written in each.
 
+use netsplit_sim::describe::{Tone, shown_value};
 use netsplit_sim::history::{Function, Moment, OpRow, Operation, Outcome, Value};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::{Run, Status};
 
 const CLASSES: [&str; 4] = ["holds-a", "holds-b", "holds-c", "holds-d"];
+/// The colours of those classes.
+const TONES: [Tone; 4] = [Tone::Contend, Tone::Lead, Tone::Assent, Tone::Client];
 /// A store whose latest operations use several keys has no single value, and listing its contents may be slow.
 const LOOKED_AT: usize = 16;
 
@@ -22,13 +25,7 @@ pub struct HeldValues {
 
 impl HeldValues {
     pub(crate) fn of(run: &dyn Run) -> Self {
-        let has_one_key = run
-            .history()
-            .windows(2)
-            .rev()
-            .take(LOOKED_AT)
-            .all(|two| two[0].operation.key == two[1].operation.key);
-        let replicas = has_one_key.then(|| run.replicas()).filter(|keys| keys.len() == 1);
+        let replicas = has_one_key(run).then(|| run.replicas()).filter(|keys| keys.len() == 1);
         let replicas = replicas.iter().flat_map(|keys| keys.values()).flatten();
         let running = replicas.filter(|(id, _)| run.status(**id) == Status::Up);
         let replicas: Vec<_> = running.map(|(id, held)| (*id, held.as_slice())).collect();
@@ -73,12 +70,28 @@ impl HeldValues {
     }
 }
 
+fn has_one_key(run: &dyn Run) -> bool {
+    run.history().windows(2).rev().take(LOOKED_AT).all(|two| two[0].operation.key == two[1].operation.key)
+}
+
 /// The colours that values have unless older ones have taken them.
 pub(crate) struct ValueColours(Vec<(Value, usize)>);
 
 impl ValueColours {
     pub(crate) fn of_run(run: &dyn Run) -> Self {
         Self(coloured_writes(run).iter().map(|write| (write.row.operation.value, write.colour)).collect())
+    }
+
+    /// No colours unless the stage colours replicas by their value. A log is coloured by its epochs.
+    pub(in crate::stage) fn of_single_key(run: &dyn Run) -> Self {
+        let is_coloured = run.facts().log().is_none() && has_one_key(run);
+        if is_coloured { Self::of_run(run) } else { Self(Vec::new()) }
+    }
+
+    /// The colour of the latest value that a message would carry as this label.
+    pub(in crate::stage) fn tone(&self, label: &str) -> Option<Tone> {
+        let latest = self.0.iter().rev().take(LOOKED_AT).find(|(value, _)| shown_value(*value) == label);
+        latest.map(|(_, colour)| TONES[*colour])
     }
 
     /// The number of a value's colour, from 0 to 3.

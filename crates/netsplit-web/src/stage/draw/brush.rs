@@ -202,17 +202,18 @@ impl Brush {
         for (dot, face) in self.dots.iter().zip(&self.faces).filter(|(dot, _)| dot.fade > 0.0) {
             let fade = dot.fade * if self.dim.is_lit(dot.id) { 1.0 } else { DIM };
             let at = self.board.to_px(dot.at);
-            if self.motion == Motion::Glide && dot.count == 1 && dot.look != DotLook::Held {
+            let is_moving = self.motion == Motion::Glide && dot.count == 1 && dot.look != DotLook::Held;
+            if is_moving && !face.shape.is_small() {
                 self.stroke.set(context, self.colours.dot(dot, face.ink).0, 2.0);
                 tail(context, at, dot.heading, radius, fade);
             }
             let dying = dot.look == DotLook::Dying;
-            context.set_global_alpha(fade * if dying { 0.45 } else { 1.0 });
+            context.set_global_alpha(fade * if dying { 0.45 } else { face.shape.opacity() });
             self.discs.draw(context, dot, face, at, &self.colours);
             if dying {
                 context.set_global_alpha(fade);
                 self.stroke.set(context, &self.colours.wall, 2.5);
-                cross(context, at, radius * 1.15);
+                cross(context, at, (face.shape.radius(radius) * 1.15).max(6.0));
             }
             if dot.count > 1 {
                 number(context, at, dot.count, radius, &self.colours.ink);

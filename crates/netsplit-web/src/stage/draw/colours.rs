@@ -104,6 +104,7 @@ impl Colours {
     pub fn dot(&self, dot: &Dot, ink: Ink) -> (&str, &str) {
         match ink {
             Ink::Kind => (self.tone(dot.tone), self.role(Role::on_message(dot.tone))),
+            Ink::Value(tone) => (self.tone(tone), self.role(Role::on_message(tone))),
             Ink::Refusal => (&self.bad_text, &self.stage),
             Ink::Lie => (&self.ink, &self.stage),
         }

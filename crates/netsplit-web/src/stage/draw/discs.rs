@@ -1,11 +1,11 @@
 //! The discs and words that represent messages. Each is drawn once and then copied, since drawing letters
 //! costs more than everything else on the canvas.
 
-use std::f64::consts::TAU;
+use std::f64::consts::{FRAC_PI_2, TAU};
 
 use netsplit_sim::describe::Tone;
 use netsplit_view::geometry::Point;
-use netsplit_view::stage::faces::{Face, Ink, LEAST_WITH_LETTER, PILL_PALENESS, PILL_RIM, pill_width};
+use netsplit_view::stage::faces::{Face, LEAST_WITH_LETTER, PILL_PALENESS, PILL_RIM, Shape};
 use netsplit_view::stage::flights::{Dot, DotLook};
 use netsplit_view::svg::path_data as svg;
 use wasm_bindgen::JsCast;
@@ -51,7 +51,6 @@ impl Discs {
         colours: &Colours,
     ) {
         let kind = (dot.letter, dot.tone, dot.look, face.clone());
-        let word = face.word.as_deref();
         if self.known.len() > MOST_KEPT {
             self.clear();
         }
@@ -63,7 +62,7 @@ impl Discs {
                 self.known.len() - 1
             }
         };
-        let [width, height] = self.pixels(word).map(|side| f64::from(side) / self.ratio);
+        let [width, height] = self.pixels(face).map(|side| f64::from(side) / self.ratio);
         // Snap to device pixels, or the letter would be blurred.
         let sharp = |middle: f64, side: f64| ((middle - side / 2.0) * self.ratio).round() / self.ratio;
         // Copying a canvas of nonzero size cannot fail.
@@ -77,27 +76,36 @@ impl Discs {
     }
 
     /// The size of a canvas that fits a word, or a disc with a ring around it, in device pixels.
-    fn pixels(&self, word: Option<&str>) -> [u32; 2] {
-        let side = 2.0 * (self.radius + 5.0);
-        [word.map_or(side, |word| pill_width(word) + side), side]
+    fn pixels(&self, face: &Face) -> [u32; 2] {
+        [face.half_width(self.radius), face.shape.radius(self.radius)]
+            .map(|half| 2.0 * (half + 5.0))
             .map(|side| (side * self.ratio).ceil().clamp(1.0, 1_024.0) as u32)
     }
 
     fn drawn(&self, dot: &Dot, face: &Face, colours: &Colours) -> Option<HtmlCanvasElement> {
         let (fill, on_fill) = colours.dot(dot, face.ink);
-        let word = face.word.as_deref();
         let canvas = window()?.document()?.create_element("canvas").ok()?;
         let canvas: HtmlCanvasElement = canvas.dyn_into().ok()?;
-        let [width, height] = self.pixels(word);
+        let [width, height] = self.pixels(face);
         canvas.set_width(width);
         canvas.set_height(height);
         let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
         let [x, y] = [width, height].map(|side| f64::from(side) / 2.0);
         // This transformation cannot fail with finite numbers.
         let _ = context.set_transform(self.ratio, 0.0, 0.0, self.ratio, x, y);
-        if let Some(word) = word {
-            let inside = (face.ink == Ink::Kind).then_some(colours.stage.as_str());
-            pill(&context, word, self.radius, (fill, inside.map_or(on_fill, |_| &colours.ink)), inside);
+        if let Some(word) = &face.word {
+            let inside = face.ink.is_pale().then_some(colours.stage.as_str());
+            let ink = inside.map_or(on_fill, |_| &colours.ink);
+            pill(&context, (word, face), self.radius, (fill, ink), inside);
+            return Some(canvas);
+        }
+        if face.shape.is_small() {
+            circle(&context, face.shape.radius(self.radius));
+            context.set_fill_style_str(if face.shape == Shape::Ring { &colours.stage } else { fill });
+            context.fill();
+            context.set_stroke_style_str(fill);
+            context.set_line_width(PILL_RIM);
+            context.stroke();
             return Some(canvas);
         }
         disc(&context, dot.look, self.radius, fill, &colours.stage);
@@ -129,30 +137,34 @@ fn disc(context: &CanvasRenderingContext2d, look: DotLook, radius: f64, colour: 
     }
 }
 
-/// Draws a message as a word. A pale one is covered by another colour inside.
+/// Draws a word in a pill, or a value on a tile. A pale one is covered by another colour inside.
 fn pill(
     context: &CanvasRenderingContext2d,
-    word: &str,
-    radius: f64,
+    (word, face): (&str, &Face),
+    disc: f64,
     (fill, ink): (&str, &str),
     inside: Option<&str>,
 ) {
-    let reach = pill_width(word) / 2.0 - radius;
-    context.set_stroke_style_str(fill);
-    context.set_line_width(2.0 * radius);
-    context.set_line_cap("round");
-    context.begin_path();
-    context.move_to(-reach, 0.0);
-    context.line_to(reach, 0.0);
-    context.stroke();
+    let cover = |colour: &str, inset: f64| {
+        let (x, y) = (face.half_width(disc) - inset, face.shape.radius(disc) - inset);
+        let corner = (face.shape.corner(disc) - inset).max(0.0);
+        context.begin_path();
+        for (quarter, (right, down)) in (0..).zip([(1.0, 1.0), (-1.0, 1.0), (-1.0, -1.0), (1.0, -1.0)]) {
+            let from = f64::from(quarter) * FRAC_PI_2;
+            // Drawing an arc whose radius is not negative cannot fail.
+            let _ = context.arc(right * (x - corner), down * (y - corner), corner, from, from + FRAC_PI_2);
+        }
+        context.set_fill_style_str(colour);
+        context.fill();
+    };
+    cover(fill, 0.0);
     if let Some(colour) = inside {
-        context.set_stroke_style_str(colour);
-        context.set_line_width(2.0 * (radius - PILL_RIM));
         context.set_global_alpha(PILL_PALENESS);
-        context.stroke();
+        cover(colour, PILL_RIM);
         context.set_global_alpha(1.0);
     }
-    context.set_font(&[&svg::num(netsplit_view::tokens::NOTE), "px system-ui, sans-serif"].concat());
+    let weight = if face.shape == Shape::Tile { "700 " } else { "" };
+    context.set_font(&[weight, &svg::num(netsplit_view::tokens::NOTE), "px system-ui, sans-serif"].concat());
     context.set_text_align("center");
     context.set_text_baseline("middle");
     context.set_fill_style_str(ink);
