@@ -123,7 +123,10 @@ impl StageContent {
         Self {
             link_notes: element!("g", "aria-hidden" = "true").with(notes.collect()).into(),
             voters_key: labels.voters_key.map_or(Content::Nothing, |corner| voters.key(corner)),
-            sides: SideLabel::all(run, &picture.sides),
+            sides: SideLabel::all(run, &picture.sides)
+                .into_iter()
+                .map(|it| it.checked(run, scenario))
+                .collect(),
             facts,
             labels,
             values: HeldValues::of(run),
@@ -227,8 +230,11 @@ fn show_logs(
     let sizes = scene.layout.sizes(scene.size);
     let fitting = table.as_ref().map_or(sizes.cells.clamp(1, logs::MOST_WITHOUT_GAP), logs::room::columns);
     let columns = if emphasis::is_calm(run) { fitting.min(logs::MOST_WITHOUT_GAP) } else { fitting };
-    let logs = Logs::latest(run, columns).foretelling(scenario.flaws.is_empty());
+    let mut logs = Logs::latest(run, columns).foretelling(scenario.flaws.is_empty());
     logs.annotate(&mut picture.nodes, facts, sizes, table.is_some());
+    if run.extension().sequence.is_none() {
+        logs.omit_repeated_epochs(&mut picture.nodes, facts);
+    }
     let cut_off =
         picture.sides.iter().filter(|side| !side.able).flat_map(|side| side.members.iter().copied());
     let is_of_sequence = run.extension().sequence.as_ref().is_some_and(|it| !it.moments.is_empty());

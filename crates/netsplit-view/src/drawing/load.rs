@@ -16,6 +16,8 @@ use crate::svg::element::element;
 /// The number of queue slots drawn, and the width of each.
 const PLACES: u32 = 8;
 const PLACE: f64 = 6.0;
+/// With fewer messages, the recent utilisation swings with each of them, so the average of the run is shown.
+const FEW: u64 = 400;
 /// Servers smaller than this leave no room for labels.
 const ROOMY: f64 = 20.0;
 
@@ -56,7 +58,8 @@ fn queue(load: &Load, at: Point, is_roomy: bool) -> Content {
     let mut content: Vec<Content> = (0..PLACES).map(place).collect();
     if is_roomy {
         content.push(line("-11", say!("{count} waiting", count = load.waiting)));
-        content.push(line("19", say!("{share} busy", share = utilisation(load.recent_utilisation_ppm()))));
+        let busy = if load.begun < FEW { load.utilisation_ppm() } else { load.recent_utilisation_ppm() };
+        content.push(line("19", say!("{share} busy", share = utilisation(busy))));
     }
     element!("g", "class" = "queue", "transform" = translate(at), "aria-hidden" = "true").with(content).into()
 }

@@ -124,7 +124,7 @@ fn sign(row: &Row, pitch: f64) -> Option<Box<Element>> {
 /// Explains the most unusual thing in the table.
 fn note(logs: &Logs, at: Point, room: f64, is_of_sequence: bool) -> Option<Box<Element>> {
     let (words, class) = if logs.entries().any(|entry| entry.is_doomed) {
-        (say!("Crossed out: will be lost"), Some("is-bad"))
+        (say!("Crossed out: will be discarded"), Some("is-bad"))
     } else if logs.conflict.is_some() {
         (say!("The logs differ after the line"), Some("is-bad"))
     } else if logs.stranded().is_some() {
@@ -132,7 +132,7 @@ fn note(logs: &Logs, at: Point, room: f64, is_of_sequence: bool) -> Option<Box<E
     } else if is_of_sequence {
         (say!("Dashed: not committed"), None)
     } else {
-        (say!("Dashed: not known to be final"), None)
+        (say!("Dashed: not yet final"), None)
     };
     (text_width(words, tokens::NOTE) <= room)
         .then(|| element!("text", "class" = [Some("log-note"), class], "x" = at.x, "y" = at.y).words(words))

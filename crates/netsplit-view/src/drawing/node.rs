@@ -79,7 +79,6 @@ pub fn surroundings(
     let at = |x: f64, y: f64| svg::translate(Point::new(x * reach, y * reach)) + scale;
     let has_letter = !sizes.is_tight() && facts.has_letter(picture, sizes.node);
     vec![
-        picture.timer.map(|_| element!("circle", "class" = "node-ring", "r" = sizes.arc)).into(),
         picture.timer.map(|_| timer(picture, sizes.arc, left)).into(),
         badges(picture, facts, sizes),
         has_letter.then(|| letter(picture.role.letter, sizes.node, at(0.9, -0.98))).into(),

@@ -43,13 +43,13 @@ fn log(earlier: u64, entries: &[Entry], top: Point, step: f64) -> Box<Element> {
 
 /// An entry in a box of this size, whose upper left corner is `at`.
 pub(super) fn log_cell(entry: &Entry, at: Point, step: f64, height: f64) -> Box<Element> {
-    let Entry { cell, epoch, kind, is_doomed, is_typed } = entry;
+    let Entry { cell, epoch, kind, is_doomed, .. } = entry;
     let (label, fit) = match kind {
         Some(EntryKind::Read { .. }) => (word_for_read(step).to_owned(), Fit::Condensed),
         _ => fitted(&cell.label, step),
     };
     let frame = element!("rect", "x" = "1", "width" = step - FRAME, "height" = height, "rx" = "4");
-    let number = (fit == Fit::WithEpoch && *epoch > 0 && !is_typed)
+    let number = (fit == Fit::WithEpoch && *epoch > 0 && !cell.epoch.is_empty())
         .then(|| element!("tspan", "class" = "epoch", "dy" = "2").words(epoch.to_string()));
     let narrowing = (fit == Fit::Condensed).then(|| condensing(&label, step));
     let x = if narrowing.is_some() { 0.0 } else { step / 2.0 };

@@ -13,9 +13,9 @@ use super::{Content, Element};
 use crate::svg::element::element;
 
 /// The thickness of a wall between its edges.
-const BROAD: f64 = 14.4;
+const BROAD: f64 = 8.4;
 /// The spacing of the hatch strokes along the wall.
-const HATCH: f64 = 9.9;
+const HATCH: f64 = 7.9;
 
 /// The wall's tinted side, if it has sides.
 pub fn tint(lines: &WallLines) -> Content {

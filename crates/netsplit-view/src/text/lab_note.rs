@@ -1,16 +1,13 @@
-//! What a lab says in place of the narration: why a wall shows nothing, what healing did, or that it waits for the user.
+//! What a lab says in place of the narration: why a wall shows nothing, or that it waits for the user.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_sim::describe::{Mark, shown_value};
-use netsplit_sim::fault::{self, FaultKind};
-use netsplit_sim::history::{Function, OpRow, Outcome, Value};
+use netsplit_sim::history::{Function, OpRow, Outcome};
 use netsplit_sim::id::{Link, NodeId};
-use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
-use crate::format;
 use crate::stage::groups::{self, Partition};
 use crate::stage::layout::Layout;
 use crate::stage::results::is_by_hand;
@@ -24,7 +21,10 @@ pub enum Miss {
     /// All clients reach the same servers.
     SameSide,
     /// No side can both read and write.
-    TooFewServers,
+    TooFewServers {
+        /// Whether any client has read so far.
+        has_reads: bool,
+    },
 }
 
 impl Miss {
@@ -37,7 +37,7 @@ impl Miss {
         } else if sides.len() < 2 || topology.clients < 2 {
             None
         } else if sides.iter().all(|side| !side_view(run, side).able) {
-            Some(Self::TooFewServers)
+            Some(Self::TooFewServers { has_reads: run.history().iter().any(|row| row.operation.is_read()) })
         } else {
             sides
                 .iter()
@@ -53,12 +53,14 @@ impl Miss {
                 say!("{client} reaches no server, so no design could serve it.", client)
             }
             Self::SameSide => say!("The clients are on the same side. Part them to see more.").to_owned(),
-            Self::TooFewServers if has_better_wall => {
-                say!("No side has enough servers for both reads and writes.").to_owned()
-            }
-            Self::TooFewServers => {
-                say!("No side has enough servers for both reads and writes. Try other numbers below.")
-                    .to_owned()
+            Self::TooFewServers { has_reads } => {
+                let lack = if has_reads {
+                    say!("No side has enough servers for both reads and writes.")
+                } else {
+                    say!("No side has enough servers for a write.")
+                };
+                let next = if has_better_wall { "" } else { say!("Try other numbers below.") };
+                [lack, " ", next].concat().trim_end().to_owned()
             }
         }
     }
@@ -146,56 +148,6 @@ fn cut_off(run: &dyn Run, layout: &Layout, size: u16) -> BTreeSet<NodeId> {
 fn around(side: &BTreeSet<NodeId>, layout: &Layout) -> Partition {
     let sides = layout.topology().everyone().map(|id| (id, usize::from(side.contains(&id))));
     groups::sketch_for_groups(&BTreeMap::from_iter(sides), layout)
-}
-
-/// Whether there have been faults, all of them walls, and none stands any more.
-pub fn is_healed(run: &dyn Run) -> bool {
-    let faults = fault::so_far(run);
-    !faults.is_empty() && faults.iter().all(|it| matches!(it.kind, FaultKind::Wall(_)) && it.end.is_some())
-}
-
-/// Which value has won and which write is lost, from when the replicas agree after the last wall until the next write.
-pub fn healing(run: &dyn Run) -> Option<String> {
-    let walls = fault::so_far(run).into_iter().filter(|fault| matches!(fault.kind, FaultKind::Wall(_)));
-    let wall = walls.max_by_key(|wall| wall.end.map_or(usize::MAX, |end| end.entry))?;
-    let writes = || run.history().iter().rev().filter(|row| row.operation.function == Function::Write);
-    let Intervention::SetWall(_, cuts) = &run.script()[wall.start.entry].what else { return None };
-    if writes().next()?.invoked.time > wall.end?.at {
-        return None;
-    }
-    let replicas = Some(run.replicas()).filter(|keys| keys.len() == 1)?.pop_first()?.1;
-    let held = replicas.values().next().filter(|first| replicas.values().all(|other| other == *first))?;
-    let shown = format::notation(writes().map(|row| row.operation.value));
-    let values = Vec::from_iter(held.iter().map(|number| shown(Value::Number(*number))));
-    if values.len() > 1 {
-        return Some(say!(
-            "The replicas agree again: they keep {values} as siblings.",
-            values = format::joined(&values)
-        ));
-    }
-    let (value, winner) =
-        (values.first()?, writes().find(|row| row.operation.value == Value::Number(held[0]))?);
-    let side_of = |client| {
-        BTreeSet::from_iter(run.topology().servers().filter(|id| !cuts.contains(&Link::new(client, *id))))
-    };
-    // A write that needed the healing to complete has seen the other side's.
-    let was_parted = |row: &&OpRow| {
-        let sides = [row.client, winner.client].map(side_of);
-        sides[0].is_disjoint(&sides[1]) && sides.iter().all(|side| side_view(run, side).able)
-    };
-    let is_acknowledged = |row: &&OpRow| matches!(row.returned_by(run.step()), Some((_, Outcome::Ok(_))));
-    let behind_wall = writes().take_while(|row| row.invoked.time >= wall.start.at);
-    Some(
-        match behind_wall.filter(is_acknowledged).filter(|row| row.client != winner.client).find(was_parted) {
-            Some(lost) => say!(
-                "The replicas agree again: {value} has won, and {client}'s write of {lost} is lost.",
-                value,
-                client = lost.client,
-                lost = shown(lost.operation.value)
-            ),
-            None => say!("The replicas agree again: all have caught up with {value}.", value),
-        },
-    )
 }
 
 /// If the user's latest write has overlapped an automatic one, a read of either value is not stale.

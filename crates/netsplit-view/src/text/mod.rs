@@ -2,6 +2,7 @@
 
 pub mod condition_text;
 pub mod election;
+pub mod ending;
 pub mod fault_rules;
 pub mod intervention_text;
 pub mod lab_note;

@@ -1,7 +1,10 @@
 //! What the standing walls have done to the clients so far, in one sentence.
 
-use netsplit_sim::history::{OpRow, Outcome};
-use netsplit_sim::id::{Link, NodeId};
+use std::cmp::Reverse;
+
+use netsplit_sim::describe::shown_value;
+use netsplit_sim::history::{OpRow, Outcome, Value};
+use netsplit_sim::id::{Link, NodeId, Step};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::{Run, Status};
 use netsplit_sim::time::SimTime;
@@ -26,10 +29,29 @@ pub struct WallEffect {
     pub reads_fail: bool,
     /// The same for its last write.
     pub writes_fail: bool,
-    /// Whether it has read a stale value since the wall.
-    pub has_read_stale: bool,
+    /// Its first stale read since the wall.
+    pub stale_read: Option<StaleRead>,
     /// Whether it has been served a read after the other side had completed a write, which cannot have reached it.
     pub has_missed_write: bool,
+}
+
+/// A read, and the write that it has missed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct StaleRead {
+    /// The step that invoked the read.
+    pub invoked: Step,
+    /// Who had written.
+    pub writer: NodeId,
+    /// What they had written.
+    pub newer: Value,
+}
+
+impl StaleRead {
+    fn first_of(run: &dyn Run, client: NodeId) -> Option<Self> {
+        let read = stale_reads::first_behind_wall(run, client)?;
+        let write = stale_reads::missed_write(run, read)?;
+        Some(Self { invoked: read.invoked.step, writer: write.client, newer: write.operation.value })
+    }
 }
 
 impl WallEffect {
@@ -54,69 +76,71 @@ impl WallEffect {
                 is_short,
                 reads_fail: has_failed(true),
                 writes_fail: has_failed(false),
-                has_read_stale: stale_reads::first_behind_wall(run, client).is_some(),
+                stale_read: StaleRead::first_of(run, client),
                 has_missed_write: has_missed_write(run, client, raised),
             }
         };
         let is_cut_off = |client: &NodeId| reached(run, *client).len() < usize::from(run.topology().servers);
         let all = run.topology().clients().filter(is_cut_off).map(of_client);
         all.max_by_key(|it| {
-            (it.has_read_stale, it.has_missed_write, it.has_shown(), it.is_short, usize::MAX - it.reached)
+            // The verdict is about the first stale read too.
+            let stale = it.stale_read.map(|read| Reverse(read.invoked));
+            (stale, it.has_missed_write, it.has_shown(), it.is_short, usize::MAX - it.reached)
         })
     }
 
     /// Whether a request has failed, or a read has missed a write.
     pub const fn has_shown(self) -> bool {
-        self.reads_fail || self.writes_fail || self.has_read_stale || self.has_missed_write
+        self.reads_fail || self.writes_fail || self.stale_read.is_some() || self.has_missed_write
     }
 
     /// The sentence.
     pub fn sentence(self) -> String {
         let Self { client, reached, servers, .. } = self;
-        match (self.has_read_stale, self.reads_fail, self.writes_fail) {
-            (true, _, true) => say!(
+        match (self.stale_read, self.reads_fail, self.writes_fail) {
+            (Some(_), _, true) => say!(
                 "{client} reaches {reached} of {servers} servers: it read a stale value, and cannot write.",
                 client,
                 reached,
                 servers
             ),
-            (true, _, false) => say!(
-                "{client} reaches {reached} of {servers} servers. It got an answer, but a stale one.",
+            (Some(StaleRead { writer, newer, .. }), _, false) => say!(
+                "{client} got an answer, but a stale one: it missed {writer}’s write of {newer}.",
                 client,
-                reached,
-                servers
+                writer,
+                newer = shown_value(newer)
             ),
-            (false, false, true) if self.has_missed_write => say!(
+            (None, false, true) if self.has_missed_write => say!(
                 "{client} reaches {reached} of {servers} servers: it misses newer writes, and cannot write.",
                 client,
                 reached,
                 servers
             ),
-            (false, false, false) if self.has_missed_write => say!(
+            (None, false, false) if self.has_missed_write => say!(
                 "{client} reaches {reached} of {servers} servers. It is served, but misses the other side’s writes.",
                 client,
                 reached,
                 servers
             ),
-            (false, true, true) => say!(
+            (None, true, true) => say!(
                 "{client} reaches {reached} of {servers} servers: too few, so its requests fail.",
                 client,
                 reached,
                 servers
             ),
-            (false, true, false) => say!(
+            (None, true, false) => say!(
                 "{client} reaches {reached} of {servers} servers: too few, so its reads fail.",
                 client,
                 reached,
                 servers
             ),
-            (false, false, true) => say!(
+            (None, false, true) => say!(
                 "{client} reaches {reached} of {servers} servers: too few, so its writes fail.",
                 client,
                 reached,
                 servers
             ),
-            (false, false, false) => say!(
+            (None, false, false) => say!(
                 "{client} now reaches only {reached} of {servers} servers. Watch what happens to its requests.",
                 client,
                 reached,

@@ -116,8 +116,8 @@ fn cone(props: &DetailsProps, line: &EventLine) -> Html {
     let wanted = if on { None } else { Some(selection) };
     html! {
         <button type="button" class="event-why" aria-pressed={if on { "true" } else { "false" }}
-            aria-label={say!("cone, {time}", time = line.time)} onclick={props.app.sends(Msg::Select(wanted))}>
-            { say!("cone") }
+            aria-label={say!("causes and effects, {time}", time = line.time)} onclick={props.app.sends(Msg::Select(wanted))}>
+            { say!("causes") }
         </button>
     }
 }

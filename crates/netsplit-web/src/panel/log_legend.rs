@@ -37,7 +37,7 @@ pub(super) fn legend(logs: &Logs, markers: &LogMarkers) -> Html {
             { for kinds.map(|(place, kind)| html! { <li>{ shape(place) }{ kind.legend() }</li> }) }
             { read }
             { no_op.map(|entry| abbreviation(&entry.cell.label, say!("no-op"))) }
-            if logs.entries().any(|entry| entry.is_doomed) { <li>{ say!("Crossed out: will be lost") }</li> }
+            if logs.entries().any(|entry| entry.is_doomed) { <li>{ say!("Crossed out: will be discarded") }</li> }
         </ul>
     }
 }

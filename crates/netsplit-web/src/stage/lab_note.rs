@@ -3,6 +3,7 @@
 use netsplit_scenarios::gallery::labs::Lab;
 use netsplit_sim::intervention::Intervention;
 use netsplit_view::stage::groups::Partition;
+use netsplit_view::text::ending::{Ending, is_healed};
 use netsplit_view::text::lab_note::{self, Miss};
 use netsplit_view::text::wall_effect::WallEffect;
 use netsplit_words::{say, told};
@@ -19,18 +20,29 @@ use crate::state::stage_contract::{AppHandle, Side};
 pub(crate) fn lab_sentence(model: &Model, side: Side) -> Option<Sentence> {
     let session = model.sides().side(side);
     let run = session.run();
-    let lab = Lab::of(session.scenario()).filter(|_| model.lesson().is_none() && !model.keeps_verdict())?;
+    let lab = told_lab(model, session)?;
     let election = lab_note::awaited_election(run);
     if let Some(miss) = Miss::of(run).filter(|_| election.is_none()) {
-        let has_better = lab_note::better_wall(run, session.layout()).is_some();
+        // Several walls are the visitor's own design, which one better wall would undo.
+        let has_better = run.walls().len() == 1 && lab_note::better_wall(run, session.layout()).is_some();
         let may_move = model.closed(Lock::Faults).is_none() && model.sides().versus().is_none();
         let kind = if has_better && may_move { Sentence::BetterWall } else { Sentence::Situation };
         return Some(kind(miss.sentence(has_better)));
     }
-    let note = lab_note::healing(run).or(election).or_else(|| lab_note::rival_write(run));
+    let note = election.or_else(|| lab_note::rival_write(run));
     note.map(Sentence::Situation).or_else(|| countdown(model, session)).or_else(|| {
         design(model, session, lab).or_else(|| situation(model, session, lab)).map(Sentence::Situation)
     })
+}
+
+/// What a heal has done, while the servers of a lab show it.
+pub(crate) fn lab_ending(model: &Model, side: Side) -> Option<Ending> {
+    let session = model.sides().side(side);
+    told_lab(model, session).and_then(|_| Ending::of(session.run()))
+}
+
+fn told_lab(model: &Model, session: &Session) -> Option<Lab> {
+    Lab::of(session.scenario()).filter(|_| model.lesson().is_none() && !model.keeps_verdict())
 }
 
 fn situation(model: &Model, session: &Session, lab: Lab) -> Option<String> {
@@ -39,7 +51,7 @@ fn situation(model: &Model, session: &Session, lab: Lab) -> Option<String> {
     }
     let Some(effect) = WallEffect::of(session.run()) else {
         let text = say!("The network is whole again. Try the wall somewhere else, or another setting.");
-        return (lab_note::is_healed(session.run()) && model.offers_tools()).then(|| text.to_owned());
+        return (is_healed(session.run()) && model.offers_tools()).then(|| text.to_owned());
     };
     let scenario = session.scenario();
     let next =
@@ -53,7 +65,7 @@ fn countdown(model: &Model, session: &Session) -> Option<Sentence> {
     let seconds = left.0.div_ceil(1_000 * u64::from(model.playback().pace().0).max(1));
     (seconds > 0 && model.playback().playing()).then(|| {
         Sentence::Countdown(say!(
-            "Your turn: click a client to write or read. Automatic requests resume in {seconds} s.",
+            "Your turn: choose a client to write or read. Automatic requests resume in {seconds} s.",
             seconds
         ))
     })
@@ -66,7 +78,7 @@ fn design(model: &Model, session: &Session, lab: Lab) -> Option<String> {
     Some(told(design.at_wall).to_owned())
 }
 
-/// Replaces all walls with one that has something to show.
+/// Raises a wall that has something to show, in place of the one that stands.
 pub(crate) fn place_wall(app: &AppHandle) {
     let (walls, free, Partition { cuts, sketch, .. }) = app.read(|model| {
         let session = model.session();
@@ -76,9 +88,6 @@ pub(crate) fn place_wall(app: &AppHandle) {
             lab_note::usual_wall(session.run(), session.layout()),
         )
     });
-    for (id, _) in walls.iter().skip(1) {
-        app.send(Msg::Intervene { what: Intervention::RemoveWall(*id), sketch: None });
-    }
     let id = walls.first().map_or(free, |(id, _)| *id);
     app.send(Msg::Intervene { what: Intervention::SetWall(id, cuts), sketch });
 }

@@ -3,8 +3,10 @@
 //! A lab explains its situation, a story tells its moments, and any other scenario begins with its summary. Single
 //! events are narrated once these have nothing to say, and whenever the reader pauses or steps.
 
+use netsplit_sim::id::Step;
 use netsplit_sim::time::SimDuration;
 use netsplit_view::text::election;
+use netsplit_view::text::ending::Ending;
 use netsplit_view::text::narrator::Narrator;
 use netsplit_view::text::sentence::Headline;
 use netsplit_words::say;
@@ -33,6 +35,8 @@ pub enum Sentence {
     Situation(String),
     /// A wall shows nothing, and a button offers a better one.
     BetterWall(String),
+    /// What a heal has done. A button explains the write that it has discarded.
+    Ending(Ending),
     /// It changes every second.
     Countdown(String),
     /// What a scenario is about.
@@ -54,6 +58,7 @@ impl Sentence {
             | Self::Countdown(text)
             | Self::Summary(text)
             | Self::Moment(text)
+            | Self::Ending(Ending { text, .. })
             | Self::OwnRun(text) => text,
             Self::Event(headline) => &headline.text,
         }
@@ -65,6 +70,17 @@ impl Sentence {
 pub struct SentenceChooser {
     narrator: Narrator,
     shown: Option<Shown>,
+    ending: Option<KeptEnding>,
+}
+
+/// The servers show an ending only for a moment, but its sentence stays until the visitor acts.
+struct KeptEnding {
+    ending: Ending,
+    since: Step,
+    /// Where the visitor has paused. Stepping from there brings the narration back.
+    paused_at: Option<Step>,
+    /// As in [`Shown`].
+    schedule: ((u64, usize), usize),
 }
 
 struct Shown {
@@ -83,7 +99,7 @@ impl SentenceChooser {
         let (session, played) = (model.sides().side(side), model.playback().played_ms());
         let (edits, applied) = ((model.runs(), session.record().script.len()), session.run().applied());
         // It must not wait for another sentence to be read, since the picture has moved on.
-        if let Some(sentence) = moment(model) {
+        if let Some(sentence) = moment(model).or_else(|| self.ending(model, side, (edits, applied))) {
             self.shown = None;
             return sentence;
         }
@@ -101,6 +117,26 @@ impl SentenceChooser {
             }
         };
         self.shown.insert(shown).sentence.clone()
+    }
+
+    fn ending(&mut self, model: &Model, side: Side, schedule: ((u64, usize), usize)) -> Option<Sentence> {
+        let run = model.sides().side(side).run();
+        let current = LAB.get().ok().and_then(|lab| (lab.ending)(model, side));
+        let is_under_way = current.is_some();
+        let is_paused = !model.playback().is_moving() && model.ui().explaining.is_none();
+        let paused_at = is_paused.then(|| run.step());
+        self.ending.take_if(|kept| {
+            let before = std::mem::replace(&mut kept.paused_at, paused_at);
+            let has_stepped = before.zip(paused_at).is_some_and(|(before, now)| before != now);
+            kept.schedule != schedule || run.step() < kept.since || has_stepped
+        });
+        if self.ending.is_none() {
+            self.ending = current.map(|ending| KeptEnding { ending, since: run.step(), paused_at, schedule });
+        }
+        let mut ending = self.ending.as_ref()?.ending.clone();
+        // An explanation knows only what has happened.
+        ending.discarded.take_if(|_| is_under_way);
+        Some(Sentence::Ending(ending))
     }
 
     fn current(&mut self, model: &Model, side: Side, has_played_on: bool) -> Sentence {

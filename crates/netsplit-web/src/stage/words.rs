@@ -1,10 +1,12 @@
 //! Text around the edge of the stage: the sentence, the verdicts and the legend.
 
+use netsplit_scenarios::subject::Subject;
 use netsplit_sim::describe::Paper;
+use netsplit_sim::id::Step;
 use netsplit_view::stage::{LegendItem, LegendKind};
 use netsplit_view::text::sentence::Headline;
 use netsplit_words::say;
-use yew::prelude::{Callback, Html, classes, html};
+use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
 use super::invitation;
 use super::legend::Legend;
@@ -34,6 +36,10 @@ pub fn head(props: &StageProps, sentence: &Sentence, papers: &[Paper], verdicts:
         true => Some((say!("Back to the sequence"), Msg::BackToSequence)),
         false => has_way_back.then(|| (say!("Back to the scenario"), Msg::BackToStory)),
     };
+    let explain = match sentence {
+        Sentence::Ending(ending) => ending.discarded.map(|invoked| explain_request(props, invoked)),
+        _ => None,
+    };
     html! {
         <div class="stage-head">
             if let Some(line) = line {
@@ -48,6 +54,7 @@ pub fn head(props: &StageProps, sentence: &Sentence, papers: &[Paper], verdicts:
                         }
                     </div>
                     if let Sentence::BetterWall(_) = sentence { { button(ButtonStyle::Framed, say!("Move the wall"), move_wall) } }
+                    if let Some(explain) = explain { { button(ButtonStyle::Framed, say!("Why?"), explain) } }
                     if let Some((words, msg)) = way_back { { button(ButtonStyle::Framed, words, props.app.sends(msg)) } }
                 </div>
             }
@@ -56,6 +63,15 @@ pub fn head(props: &StageProps, sentence: &Sentence, papers: &[Paper], verdicts:
             }
         </div>
     }
+}
+
+fn explain_request(props: &StageProps, invoked: Step) -> Callback<MouseEvent> {
+    let (app, side) = (props.app.clone(), props.side);
+    Callback::from(move |_| {
+        let end = app.read(|model| model.sides().side(side).run().step());
+        app.send(Msg::TakeUp(side));
+        app.send(Msg::Explain(Subject::Request(invoked), end));
+    })
 }
 
 fn aside(headline: &Headline, papers: &[Paper]) -> Html {

@@ -55,11 +55,12 @@ fn draw(props: &TransportProps, model: &Model, pressed: Drag) -> Html {
                 <line class="track-known" x1="0" x2={known} y1="22" y2="22" />
                 <line class="track-played" x1="0" y1="22" y2="22" />
                 { track(&picture) }
-                { outages(&timeline::outages::lanes(session.run(), window), &picture.bands) }
                 { flags(session, window, props.line, model.closed(Lock::Script)) }
                 { ran(model, window) }
                 { parting(model.sides().versus(), window) }
                 <svg class="cursor" overflow="visible"><path d="M0 4V32M-6 1H6L0 9Z" /></svg>
+                // Above the cursor, which would strike through their label.
+                { outages(&timeline::outages::lanes(session.run(), window), &picture.bands) }
             </svg>
         </div>
         // Otherwise the tray has them.

@@ -11,7 +11,8 @@ use netsplit_view::picture::{self, Subject, What};
 use netsplit_view::stage::board::Board;
 use netsplit_view::stage::layout::StageSize;
 use netsplit_view::summary::Summary;
-use netsplit_view::text::lab_note::{awaited_election, better_wall, healing, rival_write};
+use netsplit_view::text::ending::Ending;
+use netsplit_view::text::lab_note::{awaited_election, better_wall, rival_write};
 use netsplit_web::stage::draw::dim::Dim;
 use netsplit_web::stage::shown::{Memory, StageSnapshot};
 use netsplit_web::state::lab::Setting;
@@ -99,10 +100,10 @@ fn healing_tells_what_has_won_and_only_ap_loses_a_write() {
             ("quorum-replication/lab-nrw", "The replicas agree again"),
         ] {
             let mut model = divided(path, millis);
-            assert_eq!(healing(model.session().run()), None);
+            assert_eq!(Ending::of(model.session().run()), None);
             model.update(Msg::Intervene { what: Intervention::RemoveWall(WallId(1)), sketch: None });
-            play(&mut model, 400);
-            let told = healing(model.session().run()).unwrap_or_default();
+            play(&mut model, 290);
+            let told = Ending::of(model.session().run()).map(|it| it.text).unwrap_or_default();
             assert!(
                 told.contains(words) && told.contains("lost") == path.ends_with("ap"),
                 "{path} after {millis} ms: {told}"
@@ -112,15 +113,16 @@ fn healing_tells_what_has_won_and_only_ap_loses_a_write() {
 }
 
 #[test]
-fn the_first_stale_read_stays_until_the_wall_goes() {
-    let mut model = divided("register/lab-ap", 600);
-    for _ in 0..20 {
-        play(&mut model, 31);
-        assert!(drawn(&model).contains("! read x: stale"));
+fn a_client_shows_only_its_latest_request() {
+    let mut model = divided("register/lab-ap", 0);
+    let mut stale = 0;
+    for _ in 0..40 {
+        play(&mut model, 17);
+        let stage = drawn(&model);
+        assert_eq!(stage.matches(" read x: ").count() + stage.matches(" write x=").count(), 2);
+        stale += usize::from(stage.contains("! read x: stale"));
     }
-    model.update(Msg::Intervene { what: Intervention::RemoveWall(WallId(1)), sketch: None });
-    play(&mut model, 900);
-    assert!(!drawn(&model).contains("! read x: stale"));
+    assert!((5..40).contains(&stale), "{stale}");
 }
 
 #[test]
@@ -160,7 +162,8 @@ fn a_classic_opens_on_its_stage_with_its_summary() {
 
 #[test]
 fn a_lab_that_is_spread_over_regions_fails_no_request() {
-    for path in LABS.iter().flat_map(|lab| lab.paths.iter().copied().chain(lab.real.map(|real| real.path))) {
+    let paths = LABS.iter().flat_map(|lab| lab.paths.iter().copied().chain(lab.real.map(|real| real.path)));
+    for path in paths.flat_map(|path| [path.to_owned(), format!("{path}@1")]) {
         let mut model = open(&format!("#scenario={path}"));
         model.update(Msg::set_up(|record| record.spread_over(PRESETS[0].regions())));
         assert!(model.ui().notices.iter().any(|notice| notice.text.contains("short timeouts")), "{path}");

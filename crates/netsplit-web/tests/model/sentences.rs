@@ -60,8 +60,8 @@ impl Reader {
 #[test]
 fn a_lab_invites_then_says_what_the_wall_has_caused() {
     for (lab, effect) in [
-        (LABS[0], "c2 reaches 2 of 5 servers: too few, so its requests fail. Now try AP."),
-        (AP, "It got an answer, but a stale one."),
+        (LABS[0], "c2 reaches 1 of 3 servers: too few, so its requests fail. Now try AP."),
+        (AP, "got an answer, but a stale one: it missed c"),
         (LABS[1], "c2 reaches 1 of 3 servers: too few, so its requests fail."),
         (LABS[2], "c2 reaches 2 of 5 servers: too few, so its writes fail."),
     ] {
@@ -74,7 +74,9 @@ fn a_lab_invites_then_says_what_the_wall_has_caused() {
         assert!(last.0.contains(effect) && last.1 > 15_000.0, "{lab}: {after:?}");
         assert!(earlier.iter().all(|(_, time)| *time >= 2_500.0), "{lab}: {after:?}");
         act(&mut reader.model, "heal").unwrap();
-        assert!(reader.watch(20.0).last().unwrap().0.contains("whole again"), "{lab}");
+        let ending = if lab == LABS[2] { "n2 steps down." } else { "The replicas agree again" };
+        let told = reader.watch(30.0);
+        assert!(told.last().unwrap().0.starts_with(ending), "{lab}: {told:?}");
     }
 }
 
@@ -153,7 +155,7 @@ fn behind_any_split_the_sentence_claims_only_what_the_checkers_find() {
         assert_eq!(effect.reached, reached, "{lab}, {split:b}");
         let summary = Summary::of(run, model.session().record());
         assert_eq!(
-            effect.has_read_stale,
+            effect.stale_read.is_some(),
             summary.correctness.verdict.status == Status::Failed,
             "{lab}, {split:b}"
         );

@@ -64,11 +64,7 @@ pub(in crate::stage) fn lines(
         texts.into_iter().map(move |text| ResultLine { text, answer, stands_out })
     };
     let shown = match detail {
-        Detail::Operations(count) => {
-            let kept = kept_in_view(run, client.id, rows.clone());
-            let older = kept.filter(|kept| rows.clone().take(count).all(|row| row.invoked != kept.invoked));
-            rows.take(count - usize::from(older.is_some())).chain(older).collect()
-        }
+        Detail::Operations(count @ 2..) => rows.take(count).collect(),
         _ => Vec::from_iter(main_result(run, client.id)),
     };
     shown.into_iter().flat_map(line).collect()
@@ -78,7 +74,7 @@ pub(in crate::stage) fn lines(
 pub fn main_result(run: &dyn Run, client: NodeId) -> Option<&OpRow> {
     let rows = reported(run).rev().filter(|row| row.client == client);
     let by_hand = rows.clone().next().filter(|row| is_by_hand(run, row));
-    by_hand.or_else(|| kept_in_view(run, client, rows.clone())).or_else(|| telling(run, rows))
+    by_hand.or_else(|| telling(run, rows))
 }
 
 /// The requests whose results are reported: all but those that have led to a sequence's typed logs.
@@ -95,22 +91,6 @@ pub(crate) fn is_by_hand(run: &dyn Run, row: &OpRow) -> bool {
         && run.event(row.invoked.step).is_some_and(|event| matches!(event.kind, EventKind::Intervene { .. }))
 }
 
-/// In a paced run, results follow one another faster than they can be read. So what a wall does to a client stays: its
-/// last read or write if that failed, or else its first stale read.
-fn kept_in_view<'run>(
-    run: &'run dyn Run,
-    client: NodeId,
-    rows: impl Iterator<Item = &'run OpRow> + Clone,
-) -> Option<&'run OpRow> {
-    let round = run.extension().pacing.filter(|_| !run.walls().is_empty())?.reads_per_write as usize + 1;
-    let ended = rows.filter_map(|row| Some((row, row.returned_by(run.step())?.1))).take(round);
-    let last = [true, false]
-        .into_iter()
-        .filter_map(|reads| ended.clone().find(|(row, _)| row.operation.is_read() == reads));
-    let failed = last.filter(|(row, outcome)| outcome.is_failure(row.operation.function)).map(|(row, _)| row);
-    failed.max_by_key(|row| row.invoked).or_else(|| stale_reads::first_behind_wall(run, client))
-}
-
 /// The one of a client's requests, latest first, that says most. A client is nearly always waiting, so that is the
 /// last one that has ended, unless a success would hide an unusually long wait.
 fn telling<'run>(run: &dyn Run, mut rows: impl Iterator<Item = &'run OpRow>) -> Option<&'run OpRow> {
@@ -121,6 +101,8 @@ fn telling<'run>(run: &dyn Run, mut rows: impl Iterator<Item = &'run OpRow>) -> 
     }
     let says_more = |before: &&OpRow| match before.returned_by(run.step()) {
         Some((_, Outcome::Fail | Outcome::Info)) => true,
+        // The request of a client whose turn it is is what the stage shows.
+        Some(_) if run.extension().pacing.is_some_and(|it| it.turn.is_some()) => false,
         Some((end, _)) => run.now().since(latest.invoked.time).0 / 2 < end.time.since(before.invoked.time).0,
         None => false,
     };

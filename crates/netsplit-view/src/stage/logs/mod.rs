@@ -5,9 +5,9 @@ pub mod room;
 mod servers;
 
 use netsplit_sim::describe::state_facts::{EntryKind, ServerFacts};
-use netsplit_sim::describe::{LogCell, LogKind, LogPanel, NodeView, Panel, Window};
-use netsplit_sim::history::Value;
-use netsplit_sim::id::NodeId;
+use netsplit_sim::describe::{LogCell, LogKind, LogPanel, NodeView, Panel, Tone, Window};
+use netsplit_sim::history::{Operation, Value};
+use netsplit_sim::id::{MessageId, NodeId};
 use netsplit_sim::run::{Run, Status};
 
 use super::node_picture::{self, CellPicture, RolePicture};
@@ -17,6 +17,16 @@ pub(crate) const MOST_WITHOUT_GAP: usize = 4;
 
 /// The classes of the colours that epochs have in turn.
 const COLOURS: [&str; 5] = ["epoch-e", "epoch-a", "epoch-b", "epoch-c", "epoch-d"];
+
+/// The colours of those classes.
+const TONES: [Tone; 5] = [Tone::Plain, Tone::Lead, Tone::Contend, Tone::Assent, Tone::Client];
+
+/// The colour of the last entry that a message carries, as its sender has it.
+pub(in crate::stage) fn tone_of_entry(run: &dyn Run, message: MessageId) -> Option<Tone> {
+    let first = Some(run.state_facts().last_entry_in(message)?);
+    let view = run.node_in(message.link.from, Window { first, width: 1 });
+    Some(TONES[(log_in(&view)?.entries.first()?.epoch % TONES.len() as u64) as usize])
+}
 
 /// The class of an epoch's colour. Epoch 0 is before any election, and has none.
 pub fn colour(epoch: u64) -> Option<&'static str> {
@@ -78,7 +88,9 @@ pub struct Entry {
     pub epoch: u64,
     /// What it is, unless it is a write.
     pub kind: Option<EntryKind>,
-    /// Whether it will be lost, because another entry is final in its place. Its server need not know that.
+    /// The client's operation in it.
+    pub operation: Option<Operation>,
+    /// Whether it will be discarded, because another entry is final in its place. Its server need not know that.
     pub is_doomed: bool,
     /// Whether it is [typed](is_typed), so that its label is its epoch.
     pub is_typed: bool,
@@ -87,7 +99,9 @@ pub struct Entry {
 impl Entry {
     pub(crate) fn new(cell: &LogCell, facts: &ServerFacts) -> Self {
         let kind = facts.entries.iter().find(|(index, _)| *index == cell.index).map(|(_, kind)| kind.clone());
-        Self { cell: node_picture::cell(cell), epoch: cell.epoch, kind, is_doomed: false, is_typed: false }
+        let operation = facts.operations.iter().find(|(index, _)| *index == cell.index).map(|(_, it)| *it);
+        let epoch = cell.epoch;
+        Self { cell: node_picture::cell(cell), epoch, kind, operation, is_doomed: false, is_typed: false }
     }
 
     /// A snapshot has kept only the epoch of its last entry.
@@ -151,7 +165,7 @@ impl Logs {
         self
     }
 
-    /// Finds the first conflict, and the entries that will be lost.
+    /// Finds the first conflict, and the entries that will be discarded.
     fn compare(&mut self, kind: LogKind) {
         let mut has_lost = vec![false; self.rows.len()];
         for column in 0..self.columns.len() {

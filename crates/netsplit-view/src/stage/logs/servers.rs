@@ -36,6 +36,22 @@ impl Logs {
             }
         }
     }
+
+    /// Leaves out the epochs of the entries if they are all the same, and that of each server that has the leader's.
+    pub(crate) fn omit_repeated_epochs(&mut self, nodes: &mut [NodePicture], facts: &mut [NodeFacts]) {
+        let first = self.entries().next().map(|entry| entry.epoch);
+        if self.entries().all(|entry| Some(entry.epoch) == first) {
+            let entries = self.rows.iter_mut().flat_map(|row| row.entries.iter_mut().flatten());
+            entries.for_each(|entry| entry.cell.epoch.clear());
+        }
+        let Some(leader) = self.rows.iter().find(|row| row.authority == Authority::Leader) else { return };
+        let repeats = |row: &&Row| row.authority == Authority::None && row.badge == leader.badge;
+        for row in self.rows.iter().filter(repeats).filter(|row| row.epoch.is_some()) {
+            let place = usize::from(row.node.index());
+            nodes[place].badge.clear();
+            facts[place].brief_badge = None;
+        }
+    }
 }
 
 fn strip(row: &Row, sizes: Sizes) -> StorePicture {

@@ -5,7 +5,6 @@
 use netsplit_sim::id::{Link, NodeId};
 use netsplit_sim::run::Run;
 
-use super::emphasis::is_calm;
 use super::node_picture::StorePicture;
 use super::stores::{ROW_LETTER, named_rows};
 use super::voters::Voters;
@@ -72,7 +71,7 @@ impl NodeLabels {
             // Fewer words are better than words on the client's link, and those are better than none.
             let off_link = details(run, board, picture.clients.len()).iter().map(|form| (form, Some(link)));
             for (&(detail, width, rows), avoided) in
-                off_link.chain(FORMS[3..].iter().map(|form| (form, None)))
+                off_link.chain(FORMS[4..].iter().map(|form| (form, None)))
             {
                 space.avoided = avoided;
                 let lines = results::lines(run, layout, client, detail);
@@ -159,9 +158,10 @@ impl NodeLabels {
 }
 
 /// The forms of a client's label, the fullest first, each with its usual width and number of lines.
-const FORMS: [(Detail, f64, f64); 6] = [
+const FORMS: [(Detail, f64, f64); 7] = [
     (Detail::Operations(3), 168.0, 3.0),
     (Detail::Operations(2), 168.0, 2.0),
+    (Detail::Operations(1), 168.0, 1.0),
     (Detail::Narrow, 88.0, 2.0),
     (Detail::Brief, 62.0, 1.0),
     (Detail::Named, 92.0, 1.0),
@@ -170,10 +170,13 @@ const FORMS: [(Detail, f64, f64); 6] = [
 
 /// The forms with words that are worth trying on this stage.
 fn details(run: &dyn Run, board: &Board, clients: usize) -> &'static [(Detail, f64, f64)] {
-    match (board.size.width < NARROW || is_calm(run), clients) {
-        (false, ..=2) if !board.is_low() => &FORMS[..4],
-        (false, ..=6) => &FORMS[1..4],
-        _ => &FORMS[2..4],
+    // A sequence is a still figure, whose reader has not watched the earlier results come.
+    let has_earlier = run.names().is_some();
+    match (board.size.width < NARROW, clients) {
+        (false, ..=2) if has_earlier && !board.is_low() => &FORMS[..5],
+        (false, ..=6) if has_earlier => &FORMS[1..5],
+        (false, ..=6) => &FORMS[2..5],
+        _ => &FORMS[3..5],
     }
 }
 

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::document::sketch::Sketch;
-use netsplit_sim::describe::state_facts::SideFacts;
+use netsplit_sim::describe::state_facts::{SideFacts, SideWords};
 use netsplit_sim::id::{Link, NodeId, WallId};
 use netsplit_sim::run::{Run, Status};
 use netsplit_words::say;
@@ -102,6 +103,19 @@ impl SideLabel {
             facts: side_view(run, &side.members.iter().copied().collect()),
         };
         sides.iter().map(of).collect()
+    }
+
+    /// The same with only the side's share, unless what it can do follows from that. It does not if the protocol has a
+    /// flaw, or if messages cross a wall in one direction.
+    pub(crate) fn checked(mut self, run: &dyn Run, scenario: &Scenario) -> Self {
+        let is_one_way = |link: &Link| !run.is_cut(link.reversed());
+        let is_leaky = run.walls().iter().any(|(_, cuts)| cuts.iter().any(is_one_way));
+        if let SideWords::Counted(share, _) = &self.facts.words
+            && (is_leaky || !scenario.flaws.is_empty())
+        {
+            self.facts.words = SideWords::Size(share.clone());
+        }
+        self
     }
 }
 
