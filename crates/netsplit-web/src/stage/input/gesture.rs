@@ -184,6 +184,12 @@ impl Gesture {
         self.held.as_ref().is_some_and(|held| held.moved)
     }
 
+    /// Whether the pointer has moved further across than up or down.
+    pub(crate) fn is_sideways(&self) -> bool {
+        let way = self.held.as_ref().filter(|held| held.moved).map(|held| held.at - held.from);
+        way.is_some_and(|way| way.x.abs() > way.y.abs())
+    }
+
     /// What would happen if the pointer went up now.
     pub fn preview(&self) -> Option<Preview> {
         self.held.as_ref()?.preview()

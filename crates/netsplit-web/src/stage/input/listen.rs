@@ -1,6 +1,6 @@
 //! Pointer listeners, attached to the whole document so that a drag can start in the palette and end anywhere.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use gloo::events::{EventListener, EventListenerOptions};
@@ -19,6 +19,9 @@ use crate::state::msg::{Msg, Selection, Tool};
 
 /// The controller of the last render, for listeners that live as long as the stage.
 type Latest = Rc<RefCell<Option<StageController>>>;
+
+/// A finger that rests this long on something in a frame drags it, and does not scroll the page, in milliseconds.
+const HOLD_MS: f64 = 300.0;
 
 /// Listens for as long as the component lives.
 #[hook]
@@ -40,13 +43,18 @@ fn listen(latest: &Latest) -> Vec<EventListener> {
             }
         })
     };
+    let touched_at = Rc::new(Cell::new(0.0));
+    let since = touched_at.clone();
     vec![
         pointer("pointerdown", press),
         pointer("pointermove", drag),
         pointer("pointerup", release),
         pointer("pointercancel", |controller, _| controller.interrupt()),
         listener(&document, "pointerdown", latest, second_finger),
-        listener(&document, "touchstart", latest, claim_touch),
+        listener(&document, "touchstart", latest, move |_, event| touched_at.set(event.time_stamp())),
+        listener(&document, "touchmove", latest, move |controller, event| {
+            claim_touch(controller, event, event.time_stamp() - since.get() >= HOLD_MS);
+        }),
         listener(&document, "click", latest, explain_result),
         listener(&document, "keydown", latest, escape),
     ]
@@ -118,12 +126,14 @@ fn explain_result(controller: &StageController, event: &Event) {
     }
 }
 
-/// Keeps the browser from scrolling. Not all browsers apply `touch-action` to the children of an SVG element.
-fn claim_touch(controller: &StageController, event: &Event) {
-    let is_ours = dom::is_inside(event, ".stage-svg") && dom::is_of(&controller.root, event);
-    if is_ours
-        && !is_on_result(controller, event)
-        && controller.is_framed
+/// Keeps the browser from scrolling the page around a frame, once the reader has shown that they mean to drag: by
+/// choosing a tool, by holding, or by moving sideways. The style sheets leave every other touch to the browser.
+fn claim_touch(controller: &StageController, event: &Event, has_held: bool) {
+    let gesture = controller.gesture.borrow();
+    let is_meant = has_held || controller.tool != Tool::Hand || gesture.is_sideways();
+    if controller.is_framed
+        && gesture.is_held()
+        && is_meant
         && event.cancelable()
         && !controller.scrolls_from(dom::grip_of_event(event))
     {
