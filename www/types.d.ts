@@ -25,6 +25,8 @@ interface Opening {
   splits: unknown[];
   /** The still picture of its lab. */
   picture?: SVGElement;
+  /** The scenario, if the link opens one at its start. */
+  start?: string;
 }
 
 /** What the overlay tells. */

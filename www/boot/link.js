@@ -30,7 +30,7 @@
    */
   function ofGallery(name) {
     const [path] = name.split('@');
-    const picture = pictures.find((it) => scenariosOf(it).includes(path));
+    const [picture] = [name, path].flatMap((wanted) => pictures.filter((it) => scenariosOf(it).includes(wanted)));
     return { protocol: path.split('/')[0], isLab: Boolean(picture), picture };
   }
 
@@ -94,7 +94,9 @@
       return { splits: splits.concat(table.ofLesson, table.lessons[lesson], isTranslated ? table.ofTranslation : []) };
     }
     const lab = runs.length === 1 && runs[0].isLab ? runs[0] : undefined;
-    return { splits: splits.concat(lab ? table.ofLab : []), picture: lab?.picture };
+    // Any other item of a link may lead to another moment or another run.
+    const start = [...items.keys()].every((key) => key === 'scenario') ? first : undefined;
+    return { splits: splits.concat(lab ? table.ofLab : []), picture: lab?.picture, start };
   }
 
   // Whatever else is wrong with a link, the module must get to say so.

@@ -92,7 +92,8 @@ async fn a_page_that_is_kept_waiting_says_for_what() {
         for (place, (file, _)) in WAITS.into_iter().enumerate() {
             page.enter(&format!("all('iframe')[{place}]")).await;
             let note = "document.querySelector('.shell-note')?.textContent";
-            let told = page.until("it says more", &format!("{note} !== 'starting…' && {note}")).await;
+            let told =
+                page.until("it says more", &format!("{note} !== 'Loading the simulator…' && {note}")).await;
             let names_it = |told: &str| told.starts_with("Still waiting for") && told.contains(file);
             assert!(told.as_str().is_some_and(names_it), "without {file}: {told}");
             page.leave().await;

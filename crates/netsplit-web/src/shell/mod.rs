@@ -1,6 +1,8 @@
 //! The root component, and what frames the stage and the panels.
 
 pub mod app;
+#[cfg(test)]
+mod first_frame;
 mod frame_buttons;
 pub mod header;
 #[cfg(test)]

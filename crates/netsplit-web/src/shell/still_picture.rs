@@ -1,5 +1,5 @@
 //! The pictures that index.html shows until a lab has started: its nodes and links, where the stage will draw them.
-//! They show no state, so they also suit a link to a later moment. `cargo xtask accept` regenerates them.
+//! They show no state, so they suit a link to any moment. `cargo xtask accept` regenerates them.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -12,12 +12,16 @@ use netsplit_view::svg::path_data::num;
 
 use crate::state::session::Session;
 
-/// Each scenario that opens as a lab, the current ones first.
-pub(super) fn labs() -> Vec<(&'static str, Session)> {
-    let records = gallery().iter().map(|item| (item.path, item.record().expect("it opens")));
+/// Each scenario that opens as a lab, the current ones first. An earlier revision has its number in its name.
+pub(super) fn labs() -> Vec<(String, Session)> {
+    let revisions = gallery().iter().flat_map(|item| (1..=item.revision).rev().map(move |at| (item, at)));
+    let records = revisions.map(|(item, at)| {
+        let name = if at == item.revision { item.path.to_owned() } else { format!("{}@{at}", item.path) };
+        (name, item.record_at(at).expect("it exists").expect("it opens"))
+    });
     let mut labs = Vec::from_iter(records.filter(|(_, record)| Lab::of(&record.scenario).is_some()));
-    labs.sort_by_key(|(_, record)| record.scenario.extension.lab.is_none());
-    labs.into_iter().map(|(path, record)| (path, Session::alone(record).expect("it runs"))).collect()
+    labs.sort_by_key(|(name, record)| (record.scenario.extension.lab.is_none(), name.contains('@')));
+    labs.into_iter().map(|(name, record)| (name, Session::alone(record).expect("it runs"))).collect()
 }
 
 /// Positions are percentages, since the stage stretches with its box. The shapes have radius 1, and boot.css scales them.
@@ -44,11 +48,11 @@ fn cluster(layout: &Layout) -> String {
 
 #[test]
 fn each_lab_has_a_still_picture() {
-    let mut pictures = BTreeMap::<_, (usize, Vec<&str>)>::new();
+    let mut pictures = BTreeMap::<_, (usize, Vec<String>)>::new();
     for (position, (path, session)) in labs().iter().enumerate() {
         let (servers, has_logs) = (session.scenario().nodes, session.run().facts().log().is_some());
         let picture = (servers, has_logs, cluster(session.layout()));
-        pictures.entry(picture).or_insert((position, Vec::new())).1.push(path);
+        pictures.entry(picture).or_insert((position, Vec::new())).1.push(path.clone());
     }
     let mut pictures = Vec::from_iter(pictures);
     pictures.sort_by_key(|(_, (position, _))| *position);
