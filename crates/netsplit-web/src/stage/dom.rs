@@ -2,7 +2,7 @@
 
 use netsplit_view::geometry::Point;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, EventTarget, MouseEvent, SvgElement};
+use web_sys::{Element, Event, EventTarget, HtmlElement, MouseEvent, SvgElement};
 use yew::prelude::NodeRef;
 
 use super::input::grip_name::GripName;
@@ -52,12 +52,22 @@ pub fn capture(root: &NodeRef, pointer: i32) {
 
 /// Focuses the element that represents the grip.
 pub fn focus(root: &NodeRef, grip: GripName) {
-    let selector = format!(":is(.stage-svg, .diagram) [data-grip=\"{grip}\"][tabindex]");
-    let found = root.cast::<Element>().and_then(|root| root.query_selector(&selector).ok().flatten());
-    if let Some(element) = found.and_then(|element| element.dyn_into::<SvgElement>().ok()) {
-        // If the element cannot be focused, focus stays where it is.
-        let _ = element.focus();
-    }
+    let grip = format!("[data-grip=\"{grip}\"]");
+    let find = |within: Element, selector: &str| within.query_selector(selector).ok().flatten();
+    let Some(root) = root.cast::<Element>() else { return };
+    let on_stage = find(root.clone(), &format!(":is(.stage-svg, .diagram) {grip}[tabindex], button{grip}"));
+    let found = on_stage.or_else(|| find(root.closest(".app").ok()??, &format!("button{grip}")));
+    // If the element cannot be focused, focus stays where it is.
+    let _ = match found.map(JsCast::dyn_into::<SvgElement>) {
+        Some(Ok(drawn)) => drawn.focus(),
+        Some(Err(button)) => button.unchecked_ref::<HtmlElement>().focus(),
+        None => Ok(()),
+    };
+}
+
+/// Whether the keyboard has brought the focus to something in this stage.
+pub(crate) fn has_keyboard_focus(root: &NodeRef) -> bool {
+    root.cast::<Element>().is_some_and(|root| matches!(root.query_selector(":focus-visible"), Ok(Some(_))))
 }
 
 /// Whether no element has the focus.

@@ -25,7 +25,7 @@ pub(crate) fn lab_control(app: &AppHandle) -> Html {
         let real = real.map(|switch| html! { <span class="reach lab-real">{ switch }</span> });
         let control = lab.control(scenario);
         let fields = control.fields(scenario).into_iter().map(|Field { label, choices }| match label {
-            Some(label) => list(app, label, choices),
+            Some(label) => list(app, label, lock_of(model, &choices), choices),
             None => buttons(app, choices, both(app, model, control)),
         });
         // A short header has no room for it.
@@ -86,7 +86,14 @@ fn buttons(app: &AppHandle, choices: Vec<Choice>, last: Option<Html>) -> Html {
     html! { <span class="reach" translate="no">{ for choices.into_iter().map(button) }{ last }</span> }
 }
 
-fn list(app: &AppHandle, label: &'static str, choices: Vec<Choice>) -> Html {
+/// Why none of the other choices may be made.
+fn lock_of(model: &Model, choices: &[Choice]) -> Option<String> {
+    let others = choices.iter().filter(|choice| !choice.is_current);
+    let reasons = others.map(|choice| model.locked(&Msg::Lab(Setting::Values(choice.values.clone()))));
+    reasons.collect::<Option<Vec<_>>>()?.pop()
+}
+
+fn list(app: &AppHandle, label: &'static str, lock: Option<String>, choices: Vec<Choice>) -> Html {
     let current = choices.iter().find(|it| it.is_current).map(|it| it.text.clone()).unwrap_or_default();
     // An option that the user has touched ignores `selected`, so the key replaces the options with the value.
     let option = |Choice { text, is_current, .. }: &Choice| {
@@ -100,5 +107,12 @@ fn list(app: &AppHandle, label: &'static str, choices: Vec<Choice>) -> Html {
         select.set_value(&current);
         app.send(Msg::Lab(Setting::Values(chosen.values.clone())));
     };
-    html! { <label>{ label }<select class="field" translate="no" aria-label={label} {onchange}>{ options }</select></label> }
+    html! {
+        <label>
+            { label }
+            <select class="field" translate="no" aria-label={label} disabled={lock.is_some()} title={lock.clone()} {onchange}>
+                { options }
+            </select>
+        </label>
+    }
 }

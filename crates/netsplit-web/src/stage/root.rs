@@ -18,7 +18,7 @@ use super::draw::Layers;
 use super::draw::brush::Brush;
 use super::draw::dim::Dim;
 use super::input::controller::StageController;
-use super::input::gesture::{Gesture, Preview};
+use super::input::gesture::{Gesture, Preview, WallDirection};
 use super::input::grip_name::GripName;
 use super::input::hand::{Hand, HandChange};
 use super::input::listen::{self, use_pointer};
@@ -95,6 +95,7 @@ pub fn Stage(props: &StageProps) -> Html {
     };
     use_pointer(&controller);
     use_focus_after_choice(&controller);
+    use_focus_after_wall(&controller);
     use_effect_with(props.tool, move |_| hand.dispatch(HandChange::Tool));
     let words = use_wall_words(&controller, &shown.content, &look, &props.layout);
     // Measuring the stage forces a layout, so nothing is drawn until it has been measured.
@@ -116,6 +117,19 @@ fn use_focus_after_choice(controller: &StageController) {
     use_effect_with(subject, move |subject| {
         if let Some(server) = before.replace(*subject).filter(|_| dom::is_focus_lost()) {
             dom::focus(&root, GripName::Node(server));
+        }
+    });
+}
+
+/// The waiting wall vanishes when it is placed, and a standing one when it is removed. The focus goes to the other.
+#[hook]
+fn use_focus_after_wall(controller: &StageController) {
+    let wall = controller.picture.walls.last().map(|wall| wall.id);
+    // This is read before the render that removes the element.
+    let (root, has_focus) = (controller.root.clone(), dom::has_keyboard_focus(&controller.root));
+    use_effect_with(wall, move |wall| {
+        if has_focus && dom::is_focus_lost() {
+            dom::focus(&root, wall.map_or(GripName::Palette(WallDirection::Both), GripName::Wall));
         }
     });
 }

@@ -28,6 +28,7 @@ mod kept_edits;
 mod kept_work;
 mod knobs;
 mod lab_gestures;
+mod lab_pace;
 mod lab_settings;
 mod lab_values;
 mod lab_walls;

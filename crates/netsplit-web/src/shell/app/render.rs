@@ -43,6 +43,8 @@ impl App {
             style::classes(layout, model.options()),
             (has_panel && !ui.fills_page()).then_some("has-panel"),
             ui.fills_page().then_some("fills"),
+            model.is_calm().then_some("calm"),
+            (!model.can_undo()).then_some("untouched"),
             ui.is_presenting.then_some("presenting"),
             model.keeps_verdict().then_some("keeps-verdict"),
             editor.map(|_| "edits-lesson")

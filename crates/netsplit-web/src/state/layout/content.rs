@@ -77,6 +77,8 @@ pub struct Content {
     pub is_presenting: bool,
     /// Whether two runs are compared.
     pub is_comparing: bool,
+    /// Whether the run is a lab.
+    pub is_lab: bool,
     /// Whether the run is a service map, whose stage has buttons of its own.
     pub is_map: bool,
     /// Whether it tells a scenario's summary or moments, which are longer than other sentences.

@@ -243,6 +243,10 @@ impl Layout {
             Content { is_presenting: true, .. } => Part::Timeline,
             // On a phone, the legend would take the room of the logs.
             Content { task: Task::Sequence, .. } if width < 600.0 => Part::Timeline,
+            // A lab's wall is on the stage, and its other tools would take the room of the cluster.
+            Content { task: Task::Lab, is_lab: true, sheet: None, .. } if width < 600.0 && !options.embed => {
+                Part::Timeline
+            }
             Content { has_tabs: true, .. } if is_task_first => Part::Details,
             _ => Part::Tabs,
         };

@@ -32,6 +32,23 @@ impl Model {
         }
     }
 
+    /// Whether this is a lab whose clients take turns.
+    pub(crate) fn takes_turns(&self) -> bool {
+        self.lab().is_some() && self.session().run().extension().pacing.is_some_and(|it| it.turn.is_some())
+    }
+
+    /// Whether a lab holds back stepping, speed, clock, tools and tabs, because the visitor has only watched it play.
+    pub fn is_calm(&self) -> bool {
+        !self.ui.wants_controls && self.takes_turns() && !self.options.embed && self.lesson.is_none()
+    }
+
+    /// Once the controls have appeared they stay, so that the speed can be changed while the run plays.
+    fn reveal_controls(&mut self) {
+        let ui = &self.ui;
+        let is_busy = !self.playback.is_moving() || ui.sheet.is_some() || ui.tool != Tool::Hand;
+        self.ui.wants_controls |= is_busy && ui.explaining.is_none() && self.is_calm();
+    }
+
     pub(crate) fn content(&self) -> Content {
         let (ui, panels, task) = (&self.ui, self.shown_panels(), self.task());
         let open = |panel: Option<Panel>| panel.filter(|panel| panels.has(*panel));
@@ -39,6 +56,7 @@ impl Model {
             task,
             is_presenting: ui.is_presenting,
             is_comparing: self.sides.versus.is_some(),
+            is_lab: self.lab().is_some(),
             is_map: self.sides.active.run().map().is_some(),
             has_summary: task == Task::Sequence || ui.summary.is_some() || self.was_story(),
             hides_verdicts: self.lesson.is_some() && self.keeps_verdict(),
@@ -107,6 +125,7 @@ impl Model {
 
     /// Moves the panels to where the layout has room for them. The task stays in view.
     pub(super) fn arrange(&mut self) {
+        self.reveal_controls();
         let (before, task) = (self.ui.frame, self.task().panel());
         let layout = self.layout();
         let ui = &mut self.ui;

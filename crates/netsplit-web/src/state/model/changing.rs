@@ -6,6 +6,7 @@ use netsplit_scenarios::edit::{code, own_script};
 use netsplit_scenarios::registry::presets;
 use netsplit_sim::describe::{Param, ParamValue};
 use netsplit_sim::intervention::Intervention;
+use netsplit_sim::time::SimTime;
 use netsplit_view::format;
 use netsplit_words::say;
 
@@ -15,7 +16,7 @@ use crate::state::lab::turn_flaw;
 use crate::state::msg::Selection;
 use crate::state::parameter;
 use crate::state::playback::Drive;
-use crate::state::session::{BranchId, Place, ScriptEdit, Session, Sketch};
+use crate::state::session::{BranchId, Place, ScriptEdit, Session, Sketch, end_of_micro};
 
 /// The run has changed, so its link must be updated.
 const CHANGED: Effects = Effects { frames: false, link: true, address: Address::Replace, theme: false };
@@ -179,9 +180,15 @@ impl Model {
             Ok(_) => self.ui.tell(say!("The run is at the start.").to_owned()),
             Err(error) => self.ui.warn(say!("{error}.", error = format::capital(&error.to_string()))),
         }
-        // A figure invites a wall at once, so its cluster must be at work again.
-        let is_figure = self.options.embed && self.lab().is_some();
-        self.changed(Some(if is_figure { Place::At(self.ui.opened_at) } else { self.start() }))
+        // A lab invites a wall at once, so its cluster must be at work again.
+        let place = match self.lab() {
+            _ if self.options.embed && self.lesson.is_none() && self.ui.opened_at > SimTime::ZERO => {
+                Place::At(self.ui.opened_at)
+            }
+            Some(_) if self.takes_turns() => Place::At(end_of_micro(self.session().scenario().opens)),
+            _ => self.start(),
+        };
+        self.changed(Some(place))
     }
 
     pub(super) fn set_seed(&mut self, seed: u64) -> Effects {

@@ -321,6 +321,7 @@ impl Session {
     /// one. Returns whether anything was reverted; the caller moves the cursor to the start.
     pub fn reset(&mut self) -> Result<bool, OpenError> {
         let begun = self.begun();
+        self.layout = Layout::of(&begun);
         let untouched = self.branches().iter().find(|branch| branch.record == begun);
         match untouched.map(|branch| branch.id) {
             Some(id) => {

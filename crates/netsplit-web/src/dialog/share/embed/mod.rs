@@ -71,20 +71,20 @@ impl Component for Embedding {
         };
         html! {
             <>
-                <p>{ say!("Choose what readers can see and change, then copy the result into your course page.") }</p>
+                <p>{ say!("Copy this into your course page. Below, you can choose what readers see and change.") }</p>
                 if app.read(Package::is_offered) {
                     <p class="work-warning">
                         { say!("In most course pages, such as Moodle’s, a frame forgets students’ work and reports no \
                                 score. To keep both, use the tab SCORM.") }
                     </p>
                 }
-                { fields::draw(&self.form, &ctx.link().callback(|choice| choice)) }
                 { selectable(say!("Markup for your page"), &markup, 5) }
                 { local_link::warning() }
                 <div class="row">
                     <a class="button framed" href={shown} target="_blank" rel="noopener">{ say!("Try it") }</a>
                     <CopyButton look={ButtonStyle::Primary} words={say!("Copy")} what={copy} done={say!("The markup was copied.")} />
                 </div>
+                { fields::draw(&self.form, &ctx.link().callback(|choice| choice)) }
             </>
         }
     }

@@ -45,6 +45,8 @@ pub struct Ui {
     pub summary: Option<String>,
     /// Whether the user has come without a link, and has not opened anything since.
     pub greets: bool,
+    /// Whether the visitor has paused a lab, or has used a tool or a panel in it.
+    pub wants_controls: bool,
     /// The moment at which the run was opened.
     pub opened_at: SimTime,
     /// The selected tool.
@@ -110,6 +112,7 @@ impl Default for Ui {
             selection: None,
             summary: None,
             greets: false,
+            wants_controls: false,
             opened_at: SimTime::ZERO,
             tool: Tool::default(),
             dialog: None,
