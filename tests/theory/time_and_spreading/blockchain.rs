@@ -67,7 +67,7 @@ fn the_word_count_is_the_same_if_all_workers_but_one_die() {
             json!({ "at": format!("{at}ms"), "do": { "crash": format!("n{worker}") } })
         };
         let crashes: Vec<Value> = (2..nodes).map(crash).collect();
-        let run = finished("map-reduce@2", seed, json!({ "nodes": nodes, "until": "4s", "script": crashes }));
+        let run = finished("map-reduce@3", seed, json!({ "nodes": nodes, "until": "4s", "script": crashes }));
         let result = field(&*run, NodeId::server(0), "result");
         assert_eq!(result, "be 5, do 4, is 2, not 1, or 1, to 6", "seed {seed}");
     }
@@ -81,7 +81,7 @@ fn only_with_backup_tasks_is_the_job_done_before_the_straggler() {
             let run = finished(code, seed, json!({ "nodes": 5 + seed % 4, "until": "850ms" }));
             field(&*run, NodeId::server(0), "role")
         };
-        assert_eq!(role("map-reduce@2 SLOW=2"), "done", "seed {seed}");
-        assert_eq!(role("map-reduce@2 SLOW=2 BACKUP=false"), "coordinator", "seed {seed}");
+        assert_eq!(role("map-reduce@3 SLOW=2"), "done", "seed {seed}");
+        assert_eq!(role("map-reduce@3 SLOW=2 BACKUP=false"), "coordinator", "seed {seed}");
     }
 }
