@@ -1,5 +1,7 @@
 //! Phone emulation: a small viewport, a slow processor, a slow connection and touch input.
 
+use std::time::UNIX_EPOCH;
+
 use serde_json::json;
 
 use super::hand::Spot;
@@ -32,6 +34,11 @@ impl Page {
     /// Touches, moves, holds still and releases. Releasing while moving would start a fling, and the browser
     /// would use the next tap only to stop it.
     pub(crate) async fn touch(&self, from: Spot, to: Spot) {
+        self.touch_after(0.0, from, to).await;
+    }
+
+    /// The same with a finger that first rests for so many seconds.
+    pub(crate) async fn touch_after(&self, rest: f64, from: Spot, to: Spot) {
         const STEPS: u32 = 10;
         const RESTS: u32 = 40;
         let (from, to) = (self.in_window(from), self.in_window(to));
@@ -39,10 +46,17 @@ impl Page {
         let put = async |kind: &str, points| {
             self.dev_tools("Input.dispatchTouchEvent", json!({ "type": kind, "touchPoints": points })).await;
         };
-        put("touchStart", at(from)).await;
+        // The first events state their times, so that a busy machine does not turn a swipe into a hold.
+        let start = UNIX_EPOCH.elapsed().expect("it is after 1970").as_secs_f64() - rest - 0.1;
+        let put_at = async |kind: &str, spot, seconds: f64| {
+            let event = json!({ "type": kind, "touchPoints": at(spot), "timestamp": start + seconds });
+            self.dev_tools("Input.dispatchTouchEvent", event).await;
+        };
+        put_at("touchStart", from, 0.0).await;
         if from != to {
             for step in 1..=STEPS {
-                put("touchMove", at(from.towards(to, f64::from(step) / f64::from(STEPS)))).await;
+                let share = f64::from(step) / f64::from(STEPS);
+                put_at("touchMove", from.towards(to, share), rest + 0.1 * share).await;
             }
             for rest in 1..=RESTS {
                 put("touchMove", at(Spot { x: to.x + f64::from(rest % 2), ..to })).await;

@@ -33,7 +33,12 @@ async fn article(page: &Page, scenario: &str) {
 
 /// Swipes upwards from a spot of the frame, and returns how far the article has scrolled. Then scrolls back.
 async fn swipe(page: &Page, from: Spot) -> f64 {
-    page.touch(from, Spot { y: from.y - 70.0, ..from }).await;
+    swipe_after(page, 0.0, from).await
+}
+
+/// The same with a finger that first rests for so many seconds.
+async fn swipe_after(page: &Page, rest: f64, from: Spot) -> f64 {
+    page.touch_after(rest, from, Spot { y: from.y - 70.0, ..from }).await;
     page.leave().await;
     let scrolled = page.at_rest("[scrollY]").await[0].as_f64().expect("it is a number");
     page.script("scrollTo(0, 0);").await;
@@ -42,20 +47,30 @@ async fn swipe(page: &Page, from: Spot) -> f64 {
 }
 
 #[tokio::test]
-async fn a_swipe_scrolls_the_article_unless_it_drags_something() {
+async fn a_swipe_scrolls_the_article_unless_a_hold_or_a_tool_has_armed_it() {
     tell("article-swipes", async |story| {
         let page = story.cold().await;
         article(&page, "raft/lab").await;
         let before = page.moment().await;
-        let places =
-            ["middle('.stage-svg')", "middle('.stage-say')", "middle('.track')", "middle('.log-cell')"];
+        let (people, size) = (page.look("people()").await, Spot::of(&page.look("({ x: innerWidth, y: innerHeight })").await));
+        let grid = (0..100).map(|it| Spot {
+            x: size.x * (f64::from(it % 10) + 0.5) / 10.0,
+            y: size.y * (f64::from(it / 10) + 0.5) / 10.0,
+        });
+        let mut places = Vec::from_iter(one_in(23, grid));
+        places.extend([page.person("n4").await.at, page.person("c1").await.at]);
+        for part in [".invitation", ".track"] {
+            places.push(Spot::of(&page.look(&format!("middle('{part}')")).await));
+        }
         for place in places {
-            assert!(swipe(&page, Spot::of(&page.look(place).await)).await > 30.0, "{place}");
+            assert!(swipe(&page, place).await > 30.0, "{place:?}");
         }
         assert_eq!((page.moment().await, page.look("walls().length").await), (before, json!(0)));
+        assert_eq!(page.look("people()").await, people);
 
         let server = page.person("n4").await.at;
-        assert!(swipe(&page, server).await == 0.0 && page.person("n4").await.at.y < server.y - 50.0);
+        assert!(swipe_after(&page, 0.4, server).await == 0.0);
+        assert!(page.person("n4").await.at.y < server.y - 50.0);
 
         page.tap("button(/^More controls$/)").await;
         page.tap("button(/^wall$/)").await;
@@ -82,7 +97,7 @@ async fn in_each_lab_a_finger_drops_the_wall_uses_the_control_and_removes_the_wa
             page.until("it says what to try", &format!("/Tap or drag the wall/.test({SENTENCE})")).await;
             let wall = page.spot("document.querySelector('.invitation')").await;
             let between = page.person("n1").await.at.towards(page.person("n2").await.at, 0.45);
-            page.touch(wall, Spot { y: between.y + 30.0, ..between }).await;
+            page.touch_after(0.4, wall, Spot { y: between.y + 30.0, ..between }).await;
             page.until("it says what the wall has caused", &format!("/too few/.test({SENTENCE})")).await;
             assert_eq!(page.look("small_targets(44)").await, json!([]), "{scenario}");
 

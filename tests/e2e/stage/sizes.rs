@@ -119,3 +119,37 @@ async fn the_main_file_for_moodle_opens_the_whole_page() {
     })
     .await;
 }
+
+#[tokio::test]
+async fn the_live_stage_replaces_the_first_frame_without_a_jump() {
+    const SHAPES: &str = "['.node-body', '.client-body', '.log-cell rect'].flatMap((it) => all(it))
+        .map((it) => it.getBoundingClientRect()).flatMap(({ x, y, width }) => [x, y, width])";
+    const WORDS: &str = "all('.node text, .log-cell text').map((it) => it.textContent)";
+    tell("sizes-first-frame", async |story| {
+        let (waiting, page) = (story.cold().await, story.fresh().await);
+        let site = Host::new().with_folder(&dist()).withholding(".wasm").open("127.0.0.1");
+        for query in ["?play=0", "?embed=1#scenario=register/lab-ap"] {
+            waiting.visit(&format!("{site}{query}")).await;
+            page.go(query).await;
+            page.until("the lab is complete", "all('.outcome').length > 1 && all('.lab')[0]").await;
+            for (width, height) in [(390, 664), (1366, 650)] {
+                let mut shapes = Vec::new();
+                for page in [&waiting, &page] {
+                    page.resize(width, height).await;
+                    shapes.push(serde_json::from_value::<Vec<f64>>(page.at_rest(SHAPES).await).expect("a list"));
+                }
+                let offsets = shapes[0].iter().zip(&shapes[1]).map(|(still, live)| (still - live).abs());
+                let is_same = shapes[0].len() == shapes[1].len() && offsets.fold(0.0, f64::max) <= 2.0;
+                assert!(is_same, "{query} at {width} × {height}: {shapes:?}");
+            }
+            let mut words = [waiting.look(WORDS).await, page.look(WORDS).await];
+            for list in words.iter_mut().filter_map(|it| it.as_array_mut()) {
+                list.sort_by_key(ToString::to_string);
+            }
+            assert_eq!(words[0], words[1], "{query}");
+        }
+        waiting.visit(&format!("{site}?later#scenario=raft/lab&t=900000")).await;
+        waiting.until("a later moment has a skeleton", "all('.has-picture:not(.has-frame)')[0]").await;
+    })
+    .await;
+}

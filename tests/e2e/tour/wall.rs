@@ -25,8 +25,8 @@ async fn in_the_cap_lab() {
         page.resize(SIZE.0.into(), SIZE.1.into()).await;
         page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": POINTER })).await;
         page.go("?theme=light#scenario=register/lab-cp").await;
-        let (tool, n5) = (page.spot("button(/^wall$/)").await, page.spot("grip('node:n5')").await);
-        let target = n5.towards(page.spot("grip('node:n2')").await, 0.4);
+        let (tool, n3) = (page.spot("all('.invitation')[0]").await, page.spot("grip('node:n3')").await);
+        let target = n3.towards(page.spot("grip('node:n2')").await, 0.2);
 
         let mut frames = Vec::new();
         page.drag(tool, tool.towards(target, 0.05)).await;

@@ -132,7 +132,9 @@ impl Lab {
         // A link may have the tuning of an earlier revision.
         let tunings = revisions(path);
         if is_real(own) {
-            let preset = presets::all_names(&own.protocol)[1 + usize::from(presets::is_current(own))];
+            // Only the first revisions, whose clients do not take turns, have the older preset.
+            let is_current = own.extension.pacing.is_some_and(|pacing| pacing.turn.is_some());
+            let preset = presets::all_names(&own.protocol)[1 + usize::from(is_current)];
             presets::set(&mut ordinary, presets::PARAMETER, presets::parse(preset));
         }
         for (name, value) in ordinary.params {

@@ -16,7 +16,7 @@ use crate::stage::wall_picture::side_view;
 /// So many indexes at the end of the logs are searched for entries that will be discarded.
 const SEARCHED: usize = 64;
 /// More entries than this are counted, not named.
-const MOST_NAMED: usize = 4;
+const MOST_NAMED: usize = 6;
 
 /// The end of a wall's story.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -58,7 +58,7 @@ fn routine_messages_are_small_and_a_lab_needs_no_legend() {
     let (mut story, mut shapes) = (of_gallery("raft/lab"), BTreeMap::new());
     for _ in 0..500 {
         story.pass(4);
-        assert_eq!(unnamed_kinds(&*story.run, &story.scene), []);
+        assert!(unnamed_kinds(&*story.run, &story.scene).is_empty());
         let (dots, faces) = arranged(&story);
         shapes.extend(dots.iter().zip(faces).map(|(dot, face)| (dot.letter, face.shape)));
     }

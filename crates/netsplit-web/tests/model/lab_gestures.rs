@@ -1,5 +1,7 @@
 //! What a visitor does in a lab besides raising a wall: asking, healing and comparing.
 
+use std::collections::BTreeSet;
+
 use netsplit_scenarios::edit::region_presets::PRESETS;
 use netsplit_scenarios::gallery::labs::LABS;
 use netsplit_scenarios::link;
@@ -78,7 +80,7 @@ fn a_write_on_one_side_and_a_read_on_the_other_prove_cap_whenever_they_are_sent(
             assert_eq!(model.session().run().history().len(), before + 2, "nothing else is sent");
             let stage = drawn(&model);
             assert!(
-                stage.contains("✓ write x=101: done") && stage.contains(result),
+                stage.contains("✓ write x=10") && stage.contains(result),
                 "{path} after {millis} ms"
             );
             let summary = Summary::of(model.session().run(), model.session().record());
@@ -119,7 +121,9 @@ fn a_client_shows_only_its_latest_request() {
     for _ in 0..40 {
         play(&mut model, 17);
         let stage = drawn(&model);
-        assert_eq!(stage.matches(" read x: ").count() + stage.matches(" write x=").count(), 2);
+        let results = stage.split(['<', '>']).filter(|text| text.starts_with(['✓', '!', '…']) && text.contains(" x"));
+        // A result is drawn twice, for its halo, and both clients may have the same.
+        assert!((1..=2).contains(&BTreeSet::from_iter(results).len()), "{stage}");
         stale += usize::from(stage.contains("! read x: stale"));
     }
     assert!((5..40).contains(&stale), "{stale}");

@@ -24,7 +24,7 @@ fn paths() -> impl Iterator<Item = &'static str> {
 }
 
 fn sent(run: &dyn Run) -> u64 {
-    run.sent_by_kind().iter().sum()
+    run.sent_by_kind().iter().copied().map(u64::from).sum()
 }
 
 #[test]

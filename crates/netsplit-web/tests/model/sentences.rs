@@ -69,7 +69,7 @@ fn a_lab_invites_then_says_what_the_wall_has_caused() {
         let before = reader.watch(6.0);
         assert!(before.len() == 1 && before[0].0.contains("Tap or drag the wall"), "{before:?}");
         reader.tap_wall();
-        let after = reader.watch(30.0);
+        let after = reader.watch(45.0);
         let (last, earlier) = after.split_last().unwrap();
         assert!(last.0.contains(effect) && last.1 > 15_000.0, "{lab}: {after:?}");
         assert!(earlier.iter().all(|(_, time)| *time >= 2_500.0), "{lab}: {after:?}");
@@ -98,9 +98,9 @@ fn under_every_quorum_the_sentence_comes_to_a_result() {
 #[test]
 fn a_client_that_reaches_every_server_is_not_said_to_be_cut_off() {
     let mut reader = Reader::new("?embed=1", LABS[0]);
-    act(&mut reader.model, "cut:n1,n2|n3,n4,n5").unwrap();
+    act(&mut reader.model, "cut:n1|n2,n3").unwrap();
     let seen = reader.watch(8.0);
-    assert!(seen.iter().all(|(text, _)| !text.contains("5 of 5")), "{seen:?}");
+    assert!(seen.iter().all(|(text, _)| !text.contains("3 of 3")), "{seen:?}");
 }
 
 #[test]

@@ -121,7 +121,7 @@ fn coloured_writes(run: &dyn Run) -> Vec<ColouredWrite<'_>> {
         let next = writes.last().map_or(0, |write| write.colour + 1);
         let mut free = Vec::from_iter((0..CLASSES.len()).map(|shift| (next + shift) % CLASSES.len()));
         let stranded = writes[..before_fault].iter().rev().take(2).map(|write| write.colour);
-        for taken in likely_held(&writes, row.invoked).into_iter().chain(stranded) {
+        for taken in likely_held(&writes[before_fault..], row.invoked).into_iter().chain(stranded) {
             if free.len() > 1 {
                 free.retain(|colour| *colour != taken);
             }
