@@ -55,7 +55,7 @@ fn nothing_is_crossed_out_once_a_flaw_has_violated_the_commit_rule() {
         let mut run = open(&record).expect("it runs");
         run.seek(SimTime::from_millis(millis)).expect("it goes on");
         let subject = Subject::new(&record, &*run);
-        svg(&subject, What::Stage, &Options::default()).contains("will be lost")
+        svg(&subject, What::Stage, &Options::default()).contains("will be discarded")
     };
     assert!(crosses_out(None, 1_545) && !crosses_out(Some("commit-old-terms"), 1_480));
 }

@@ -21,7 +21,7 @@ pub(crate) fn act(model: &mut Model, action: &str) -> Result<(), String> {
 #[test]
 fn the_host_cuts_heals_crashes_and_selects() {
     let mut model = figure("", LABS[0]);
-    act(&mut model, "do:cut:n4,n5,c1|n1,n2,n3,c2").unwrap();
+    act(&mut model, "do:cut:n3,c1|n1,n2,c2").unwrap();
     assert!(model.session().run().walls().len() == 1 && model.playback().playing());
     for action in ["heal", "heal", "crash:n2", "select:n3"] {
         act(&mut model, action).unwrap();

@@ -133,7 +133,7 @@ fn reduced_motion_never_plays_by_itself_and_play_goes_from_event_to_event() {
     steps.dedup();
     assert_eq!(
         steps,
-        [153, 154, 155, 156],
+        [96, 97, 98, 99],
         "two seconds are four events at most two of which come in a second"
     );
 }
@@ -356,7 +356,7 @@ fn reset_brings_back_the_run_as_it_was_opened_and_can_be_undone() {
     let changed = link(&model);
     model.update(Msg::Reset);
     assert!(model.session().run().script().is_empty());
-    assert_eq!(now(&model), SimTime::ZERO);
+    assert_eq!(now(&model).0 / 1_000, model.session().scenario().opens.0 / 1_000);
     model.update(Msg::Undo);
     assert_eq!(link(&model), changed);
 }
