@@ -30,7 +30,7 @@ fn events(story: &Story) -> impl Iterator<Item = &Event> {
 }
 
 /// Checks the explanation of a subject at the cursor.
-fn checked(name: &str, run: &dyn Run, subject: &Subject) -> Explanation {
+pub(super) fn checked(name: &str, run: &dyn Run, subject: &Subject) -> Explanation {
     let explanation =
         Explanation::of(run, subject, run.step()).unwrap_or_else(|error| panic!("{name}: {error}"));
     let story = &explanation.story;
@@ -157,6 +157,13 @@ fn to_end(record: &netsplit_scenarios::document::run_record::RunRecord) -> Box<d
     let mut run = open(record).unwrap();
     run.seek(run.until()).unwrap();
     run
+}
+
+pub(super) fn assert_tells(explanation: &Explanation, parts: &[&str]) {
+    let text = explanation.story.description();
+    for part in parts {
+        assert!(text.contains(part), "{part}: {text}");
+    }
 }
 
 #[test]

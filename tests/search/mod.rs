@@ -3,6 +3,7 @@
 mod bugs;
 mod classic_bugs;
 mod differential;
+mod discard_explanations;
 mod exhaustive;
 mod explanations;
 mod find_figures;

@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use netsplit_scenarios::pausing::pause;
-use netsplit_sim::describe::Window;
+use netsplit_sim::describe::state_facts::EntryKind;
+use netsplit_sim::describe::{LogKind, Window};
 use netsplit_sim::event::EventKind;
 use netsplit_sim::history::{OpRow, Operation, Value};
 use netsplit_sim::id::{NodeId, Step};
@@ -28,6 +29,24 @@ pub(super) struct ValueCopy {
     pub(super) destroyed: Option<Step>,
     /// Whether it is a log entry that its server knows to be committed. A snapshot may replace it, but keeps it.
     pub(super) is_final: bool,
+    /// Whether a snapshot has taken its place, which does not show whether it was committed.
+    pub(super) is_compacted: bool,
+}
+
+/// Where the first log that had a write has it.
+#[derive(Clone, Copy)]
+struct Place {
+    index: u64,
+    epoch: u64,
+}
+
+/// What a server has of a write.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Holding {
+    Nothing,
+    Open,
+    Final,
+    Snapshot,
 }
 
 impl ValueCopy {
@@ -39,7 +58,7 @@ impl ValueCopy {
 impl Case {
     /// The copies of a write up to the end. There are none if the protocol does not show what its servers hold.
     pub(super) async fn copies(&mut self, write: &OpRow) -> Result<Vec<ValueCopy>, Stopped> {
-        let (mut copies, mut index) = (Vec::new(), None);
+        let (mut copies, mut place) = (Vec::new(), None);
         if !self.run.facts().shows_replicas() && self.run.facts().log().is_none() {
             return Ok(copies);
         }
@@ -50,7 +69,7 @@ impl Case {
             let next = Step(step.0 + stride).min(self.end);
             self.go(next).await?;
             let mut now = copies.clone();
-            let has_changed = self.look_for(&write.operation, &mut index, &mut now);
+            let has_changed = self.look_for(&write.operation, &mut place, &mut now);
             if has_changed && next.0 > step.0 + 1 {
                 closely_until = next.0;
                 continue;
@@ -62,42 +81,64 @@ impl Case {
     }
 
     /// Brings the copies up to the cursor. Returns whether one has come or gone.
-    fn look_for(&self, write: &Operation, index: &mut Option<u64>, copies: &mut Vec<ValueCopy>) -> bool {
+    fn look_for(&self, write: &Operation, place: &mut Option<Place>, copies: &mut Vec<ValueCopy>) -> bool {
         let (run, mut has_changed) = (&*self.run, false);
         let replicas =
             run.facts().shows_replicas().then(|| run.replicas().remove(&write.key).unwrap_or_default());
         // A crashed server may still have its copy on its disk.
         for server in run.topology().servers().filter(|server| run.status(*server) != Status::Crashed) {
             let copy = copies.iter_mut().find(|copy| copy.server == server && copy.destroyed.is_none());
-            let (holds, is_final) = match &replicas {
+            let holding = match &replicas {
                 _ if copy.as_ref().is_some_and(|copy| copy.is_final) => continue,
                 Some(replicas) => {
                     let mut held = replicas.get(&server).into_iter().flatten();
-                    (held.any(|number| Value::Number(*number) == write.value), false)
+                    if held.any(|it| Value::Number(*it) == write.value) {
+                        Holding::Open
+                    } else {
+                        Holding::Nothing
+                    }
                 }
-                None => self.look_in_log(server, write, index),
+                None => self.look_in_log(server, write, place),
             };
+            let holds = matches!(holding, Holding::Open | Holding::Final);
             has_changed |= holds != copy.is_some();
+            let now = |stored| ValueCopy {
+                server,
+                stored,
+                destroyed: (!holds).then_some(run.step()),
+                is_final: holding == Holding::Final,
+                is_compacted: holding == Holding::Snapshot,
+            };
             match copy {
-                Some(copy) => (copy.destroyed, copy.is_final) = ((!holds).then_some(run.step()), is_final),
-                None if holds => {
-                    copies.push(ValueCopy { server, stored: run.step(), destroyed: None, is_final });
-                }
+                Some(copy) => *copy = now(copy.stored),
+                None if holds => copies.push(now(run.step())),
                 None => {}
             }
         }
         has_changed
     }
 
-    /// Whether a server's log has a write, and knows it to be committed. `index` is where another log has it.
-    fn look_in_log(&self, server: NodeId, write: &Operation, index: &mut Option<u64>) -> (bool, bool) {
-        let view = self.run.node_in(server, Window { first: *index, width: index.map_or(END_OF_LOG, |_| 1) });
-        let operations = self.run.state_facts().server(server, &view).operations;
-        let Some((own, _)) = operations.iter().find(|(_, operation)| operation == write) else {
-            return (false, false);
+    /// What a server's log has of a write's first entry.
+    fn look_in_log(&self, server: NodeId, write: &Operation, place: &mut Option<Place>) -> Holding {
+        let window = Window { first: place.map(|it| it.index), width: place.map_or(END_OF_LOG, |_| 1) };
+        let view = self.run.node_in(server, window);
+        let facts = self.run.state_facts().server(server, &view);
+        let Some(log) = view.logs().next() else { return Holding::Nothing };
+        let cell = |index: u64| log.entries.iter().find(|cell| cell.index == index);
+        let own = facts.operations.iter().find(|(_, operation)| operation == write);
+        let Some(entry) = own.and_then(|(index, _)| cell(*index)) else {
+            let is_compacted = |Place { index, .. }| {
+                facts.entries.contains(&(index, EntryKind::Snapshot))
+                    || index <= log.settled && cell(index).is_none()
+            };
+            return if place.is_some_and(is_compacted) { Holding::Snapshot } else { Holding::Nothing };
         };
-        *index = Some(*own);
-        (true, view.logs().any(|log| log.settled >= *own))
+        let first = place.get_or_insert(Place { index: entry.index, epoch: entry.epoch });
+        // A retry may put the same write at the same index. In a slot, that is still the same proposal.
+        if entry.epoch != first.epoch && self.run.facts().log() == Some(LogKind::Matching) {
+            return Holding::Nothing;
+        }
+        if log.settled >= entry.index { Holding::Final } else { Holding::Open }
     }
 
     /// What has destroyed a copy in this step.

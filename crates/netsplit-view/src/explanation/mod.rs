@@ -7,7 +7,7 @@
 //! | the way to a decision, with all the answers that it has counted | `proof` |
 //! | messages that did not arrive, and faults | `obstacles` |
 //! | who has held a written value | `copies` |
-//! | the scenes of each subject | `requests`, `anomalies`, `properties` |
+//! | the scenes of each subject | `requests`, `discards`, `anomalies`, `properties` |
 //! | the labels and the boxes, from a second replay | `states` |
 //! | from scenes to the story of a [diagram](crate::diagram) | `figure`, with `lanes` |
 //!
@@ -17,6 +17,7 @@
 mod anomalies;
 mod case;
 mod copies;
+mod discards;
 mod figure;
 mod lanes;
 mod obstacles;

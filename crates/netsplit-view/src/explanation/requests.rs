@@ -11,6 +11,7 @@ use netsplit_words::say;
 
 use super::Unexplained;
 use super::case::{Case, listed};
+use super::copies::ValueCopy;
 use super::proof::Reach;
 use super::scene::{Outline, Scene};
 use super::tape::{Flight, MessageIndex};
@@ -41,16 +42,24 @@ impl Case {
             return self.stale_read(row, &missed).await;
         }
         let ended = row.returned_by(self.end).map(|(moment, _)| moment.step);
-        let is_served = self.has_succeeded(row);
-        let last =
-            ended.map_or(self.end, |end| Step(end.0 + if is_served { 0 } else { AFTERMATH }).min(self.end));
-        let now = self.run.now();
-        self.record_around(&[row], last).await?;
-        let mut outline = match self.served(row).filter(|_| is_served) {
-            Some(served) => self.success(row, served),
-            None => {
+        let (is_served, now) = (self.has_succeeded(row), self.run.now());
+        let aftermath = ended.map_or(self.end, |end| Step(end.0 + AFTERMATH).min(self.end));
+        self.record_around(&[row], ended.filter(|_| is_served).unwrap_or(aftermath)).await?;
+        let mut copies = self.uncommitted(row).await?;
+        let server = self.served(row).map(|served| served.server);
+        let is_abandoned = |first: &ValueCopy| Some(first.server) != server || first.destroyed.is_some();
+        let is_retried = is_served && copies.first().is_some_and(is_abandoned);
+        if is_retried {
+            // The first entry may be discarded long after the answer.
+            self.record_around(&[row], aftermath).await?;
+            copies = self.uncommitted(row).await?;
+        }
+        let mut outline = match (self.served(row).filter(|_| is_served), copies.first()) {
+            (Some(served), Some(first)) if is_retried => self.retried(row, *first, &copies, served).await?,
+            (Some(served), _) => self.success(row, served),
+            (None, _) => {
                 let waited = ended.map_or(now, |end| self.tape.event(end).time).since(row.invoked.time);
-                self.failure(row, &format::elapsed(waited)).await?
+                self.failure(row, &format::elapsed(waited), &copies).await?
             }
         };
         outline.key = Some(row.operation.key);
@@ -157,7 +166,7 @@ impl Case {
         answers::answer_by(&*self.run, row, self.end)
     }
 
-    fn gets(&self, row: &OpRow) -> String {
+    pub(super) fn gets(&self, row: &OpRow) -> String {
         say!("{client} gets {answer}.", client = row.client, answer = self.result(row))
     }
 
@@ -169,7 +178,7 @@ impl Case {
             return scene;
         }
         let (mut scene, _) = self.asking(row);
-        scene.messages.extend(self.failed_round(row));
+        scene.messages.extend(self.failed_round(row, self.end_of(row)));
         scene.say(match row.returned_by(self.end) {
             Some((_, Outcome::Fail)) => say!("It is told that this has failed.").to_owned(),
             _ => say!("It has no answer, so this may or may not have taken effect.").to_owned(),
@@ -192,10 +201,10 @@ impl Case {
         (scene, attempt.map(|index| self.tape.messages[*index].to()))
     }
 
-    /// The first message of each kind that a request has set off on each link between servers.
-    fn failed_round(&self, row: &OpRow) -> Vec<MessageIndex> {
+    /// The first message of each kind that a request has set off on each link between servers, up to a step.
+    fn failed_round(&self, row: &OpRow, by: Step) -> Vec<MessageIndex> {
         let mut seen = BTreeSet::new();
-        let mut all = self.own_messages(row, self.end_of(row), Flight::is_between_servers);
+        let mut all = self.own_messages(row, by, Flight::is_between_servers);
         all.retain(|index| {
             seen.insert((self.tape.messages[*index].id.link, self.tape.messages[*index].kind))
         });
@@ -219,13 +228,11 @@ impl Case {
         let election = self.leads_since(server, answered).filter(|elected| *elected > row.invoked.step);
         let mut delays =
             Vec::from_iter(self.lost_attempts(row).into_iter().chain(election.map(|it| self.election(it))));
-        let (client, took) =
-            (row.client, format::elapsed(self.tape.event(scene.at).time.since(row.invoked.time)));
         let title = if delays.is_empty() {
             asking.messages.extend(attempt.and_then(|attempt| scene.messages.take(&attempt)));
-            say!("How {client} got its answer", client)
+            say!("How {client} got its answer", client = row.client)
         } else {
-            say!("Why {client} waited {took}", client, took)
+            self.title_of_wait(row)
         };
         scene.sentences = vec![how, self.gets(row)];
         delays.insert(0, asking);
@@ -233,15 +240,25 @@ impl Case {
         Outline { title, scenes: delays, went_well: true, ..Outline::default() }
     }
 
-    async fn failure(&mut self, row: &OpRow, waited: &str) -> Result<Outline, Stopped> {
+    pub(super) fn title_of_wait(&self, row: &OpRow) -> String {
+        let took = format::elapsed(self.tape.event(self.end_of(row)).time.since(row.invoked.time));
+        say!("Why {client} waited {took}", client = row.client, took)
+    }
+
+    /// `copies` are those of its log entry, if that is not committed.
+    async fn failure(&mut self, row: &OpRow, waited: &str, copies: &[ValueCopy]) -> Result<Outline, Stopped> {
         let (client, end) = (row.client, self.end_of(row));
-        let (asking, worker) = self.asking(row);
-        let mut scenes = vec![asking];
+        let (mut asking, worker) = self.asking(row);
         let obstacle = match worker {
-            Some(worker) => self.obstacle(row, worker).await?,
+            Some(worker) => self.obstacle(row, worker, end).await?,
             None => None,
         };
-        let obstacle = obstacle.or_else(|| self.lost_attempts(row));
+        let mut obstacle = obstacle.or_else(|| self.lost_attempts(row));
+        let discarded = copies.first().filter(|first| first.destroyed.is_some());
+        if discarded.is_some() {
+            self.tell_copies(&self.value(row), copies, &mut asking, &mut obstacle);
+        }
+        let mut scenes = vec![asking];
         // What has only made a request slow need not be what has made it fail.
         let is_partial = obstacle.is_none() && row.returned_by(self.end).is_some();
         scenes.extend(obstacle.map_or_else(|| self.slowness(row), |obstacle| vec![obstacle]));
@@ -266,16 +283,23 @@ impl Case {
         };
         ending.say(result);
         scenes.push(ending);
-        if let Some(discarding) = self.discarding(row).await? {
-            title = say!("Why {value} was discarded", value = self.value(row));
-            scenes.extend(discarding);
+        if let Some((first, (why, discard))) =
+            discarded.and_then(|first| Some((*first, self.discard(row, *first)?)))
+        {
+            title = why;
+            scenes.extend(self.replacing_leader(first).into_iter().chain([discard]));
         }
         Ok(Outline { title, scenes, is_partial, ..Outline::default() })
     }
 
-    /// What has kept a server from serving a request: the messages that it has lost, and whom it can still reach.
-    async fn obstacle(&mut self, row: &OpRow, worker: NodeId) -> Result<Option<Scene>, Stopped> {
-        let (round, end) = (self.failed_round(row), self.end_of(row));
+    /// What has kept a server from serving a request by a step: the messages that it has lost, and whom it can reach.
+    pub(super) async fn obstacle(
+        &mut self,
+        row: &OpRow,
+        worker: NodeId,
+        end: Step,
+    ) -> Result<Option<Scene>, Stopped> {
+        let round = self.failed_round(row, end);
         let mut lost =
             Vec::from_iter(round.iter().copied().filter(|it| self.tape.messages[*it].is_blocked()));
         if lost.is_empty() {
@@ -354,36 +378,5 @@ impl Case {
                 ability
             )),
         })
-    }
-
-    /// If every log that had an unanswered write has dropped it: the election of the next leader, and the first loss.
-    async fn discarding(&mut self, write: &OpRow) -> Result<Option<Vec<Scene>>, Stopped> {
-        if write.operation.is_read() || self.run.facts().log().is_none() {
-            return Ok(None);
-        }
-        let copies = self.copies(write).await?;
-        let destroyed =
-            Option::<Vec<_>>::from_iter(copies.iter().map(|copy| Some((copy.server, copy.destroyed?))));
-        let Some(&(server, step)) = destroyed.as_ref().and_then(|all| all.first()) else { return Ok(None) };
-        let sender = self.tape.event(step).handles.map(|index| self.tape.messages[index]);
-        let elected = sender.and_then(|message| self.leads_since(message.from(), message.sent));
-        let mut scenes = Vec::from_iter(elected.filter(|it| *it >= self.tape.first()).map(|elected| {
-            let mut scene = Scene::at(elected);
-            self.prove(&mut scene, elected, Reach::DECISION);
-            scene.sentences.extend(self.noted(elected));
-            scene
-        }));
-        let value = self.value(write);
-        let mut end = self.destruction(server, step, &value);
-        let mut heals = self.interventions(|what| matches!(what, Intervention::RemoveWall(_)));
-        heals.retain(|heal| (write.invoked.step..step).contains(&heal.at));
-        end.sentences.splice(..0, heals.pop().into_iter().flat_map(|heal| heal.sentences));
-        end.sentences.pop();
-        if self.leads_since(server, copies[0].stored).is_some() && self.leads_since(server, step).is_none() {
-            end.say(say!("{server} is no longer the leader.", server));
-        }
-        end.say(say!("{value} was never committed, so {server} discards it.", value, server));
-        scenes.push(end);
-        Ok(Some(scenes))
     }
 }

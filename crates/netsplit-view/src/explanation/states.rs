@@ -54,7 +54,13 @@ impl Lane {
             !cell.label.starts_with('#') && ![say!("no-op"), say!("read")].contains(&&*cell.label)
         };
         *cells = Vec::from_iter(cells.iter().rfind(is_write).or(cells.last()).cloned());
-        let is_new = self.last_write.as_ref().map(|it| &it.label) != cells.first().map(|it| &it.label);
+        let is_new = match self.last_write.as_ref().zip(cells.first()) {
+            // An entry may lose its epoch once it is final, which is no news.
+            Some((old, new)) => {
+                old.label != new.label || new.subscript.is_some_and(|it| Some(it) != old.subscript)
+            }
+            None => self.last_write.is_some() || !cells.is_empty(),
+        };
         self.last_write = cells.first().cloned();
         is_new
     }
