@@ -159,11 +159,23 @@ fn to_end(record: &netsplit_scenarios::document::run_record::RunRecord) -> Box<d
     run
 }
 
+/// The checked explanation of a run of the gallery.
+pub(super) fn of_gallery(path: &str) -> Explanation {
+    let record = gallery::find(path).unwrap().record().unwrap();
+    let run = to_end(&record);
+    checked(path, &*run, &usual_subject(&*run, &record.scenario, &Summary::of(&*run, &record)).unwrap())
+}
+
 pub(super) fn assert_tells(explanation: &Explanation, parts: &[&str]) {
     let text = explanation.story.description();
     for part in parts {
         assert!(text.contains(part), "{part}: {text}");
     }
+}
+
+#[test]
+fn a_counter_is_drawn_as_a_number() {
+    assert_tells(&of_gallery("register/ap-last-ticket"), &["n1: x=1.", "n3: x=1."]);
 }
 
 #[test]

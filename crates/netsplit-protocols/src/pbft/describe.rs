@@ -65,7 +65,8 @@ impl Describe for Pbft {
         view: &NodeView,
     ) -> ServerFacts {
         let log = ServerFacts::of_log(id, view, |number| views::log::kind_at(disk, number));
-        ServerFacts { round: Some(disk.view.0), epoch: Some(disk.view.0), ..log }
+        let operations = view.by_index(|number| views::log::operation_at(disk, number));
+        ServerFacts { round: Some(disk.view.0), epoch: Some(disk.view.0), operations, ..log }
     }
 
     fn role(config: &Config, server: Option<&Server>) -> u16 {
@@ -90,6 +91,10 @@ impl Describe for Pbft {
 
     fn message_label(_: &Self::Config, message: &Message) -> MessageLabel {
         views::message::label(message)
+    }
+
+    fn message_content(_: &Self::Config, message: &Message) -> Option<String> {
+        views::message::content(message)
     }
 
     fn is_lie(world: &World<Self>, id: MessageId) -> bool {

@@ -80,6 +80,7 @@ impl Describe for Register {
             brief_badge: views::server::brief_badge(config, disk),
             only_value: up.and_then(|_| views::server::only_value(disk)),
             versions: views::server::versions(disk),
+            tags: views::server::tags(disk),
             timestamps: views::server::timestamps(disk),
             ..ServerFacts::default()
         }

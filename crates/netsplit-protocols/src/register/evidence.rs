@@ -7,8 +7,9 @@ use super::rules;
 
 pub(super) const EVIDENCE: Evidence = Evidence {
     conflicts: &[
-        Clue::first(rules::TWO_VALUES, rules::CHOOSE_TAG, &[Same(3, 3)]),
-        Clue::last(rules::TWO_VALUES, rules::CHOOSE_TAG, &[Same(3, 3)]),
+        // How the other server came by its value: as a replica, or as the coordinator.
+        Clue::last(rules::TWO_VALUES, rules::STORE, &[Same(0, 0), Same(2, 2), Same(3, 3)]),
+        Clue::last(rules::TWO_VALUES, rules::CHOOSE_TAG, &[Same(0, 0), Same(3, 3)]),
         Clue::last(rules::TWO_PRIMARIES, rules::TAKE_OVER_OFFICE, &[Same(0, 0)]),
         Clue::last(rules::ACKNOWLEDGED_IS_GONE, rules::CLIENT_WRITE_DONE, &[Same(0, 1)]),
         Clue::last(rules::ACKNOWLEDGED_IS_GONE, rules::DROP_BACKUP, &[Same(1, 0)]),

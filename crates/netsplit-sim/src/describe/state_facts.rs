@@ -39,6 +39,8 @@ pub struct ServerFacts {
     pub ballots: Option<Box<BallotFacts>>,
     /// By key, the version of the value that it holds, if versions are totally ordered. Only their order has a meaning.
     pub versions: Vec<(u32, u64)>,
+    /// By key, the tag of the value that it holds, if the protocol's rules speak of tags: `(2, c1)`.
+    pub tags: Vec<(u32, String)>,
     /// By key, the timestamp of the value that it holds, if timestamps order the versions instead.
     pub timestamps: Vec<(u32, crate::clock::LocalTime)>,
     /// Further parts of its state.

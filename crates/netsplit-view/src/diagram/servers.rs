@@ -12,6 +12,7 @@ use netsplit_words::say;
 use super::answers;
 use super::story::{Aspect, Cell, Change, Section};
 use super::{clocks, marks};
+use crate::format;
 use crate::stage::held_values::ValueColours;
 use crate::stage::logs;
 
@@ -288,6 +289,10 @@ impl Held {
     fn cell(&self, run: &dyn Run, colours: &ValueColours) -> Cell {
         let Some(label) = answers::values(&self.values) else {
             return keyed_cell(run, self.key, say!("nothing").to_owned());
+        };
+        let label = match self.values[..] {
+            [count] if run.names().is_none() && format::counts(run.history()) => count.to_string(),
+            _ => label,
         };
         // Siblings have no colour, because that of either would suggest a winner.
         let colour = if let [only] = self.values[..] { colours.of(only) } else { None };

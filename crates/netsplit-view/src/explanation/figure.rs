@@ -198,11 +198,10 @@ impl Case {
             requests: &requests,
             key: outline.key,
         };
-        let States { at_start, boxes, mut labels } = self.states(wanted).await?;
-        for (index, count) in scenes.iter().flat_map(|scene| &scene.repeats) {
-            labels.entry(*index).and_modify(|label| {
-                *label = format!("{} ×{count}", label.split(" ×").next().unwrap_or_default());
-            });
+        let States { at_start, boxes, mut labels, has_tags } = self.states(wanted).await?;
+        // Two scenes may count the repeats of one message. The later has seen more.
+        for (index, count) in BTreeMap::from_iter(scenes.iter().flat_map(|scene| &scene.repeats)) {
+            labels.entry(*index).and_modify(|label| *label = format!("{label} ×{count}"));
         }
         items.extend(boxes.into_iter().map(|(step, node, it)| Item {
             step,
@@ -226,7 +225,7 @@ impl Case {
         story.messages = self.arrows(&drawn, &labels, scenes);
         self.add_start(&mut story, &servers, start, at_start);
         self.add_sections(&mut story, scenes, items, &Vec::from_iter(drawn), &walls, outline.went_well);
-        story.legend = Some(self.legend(&mut story, first..=last, outline.is_partial));
+        story.legend = Some(self.legend(&mut story, first..=last, outline.is_partial, has_tags));
         Ok(story)
     }
 
@@ -441,7 +440,13 @@ impl Case {
         story.sections.iter_mut().for_each(|section| sort_by_depth(&mut section.events));
     }
 
-    fn legend(&self, story: &mut Story, period: std::ops::RangeInclusive<Step>, is_partial: bool) -> String {
+    fn legend(
+        &self,
+        story: &mut Story,
+        period: std::ops::RangeInclusive<Step>,
+        is_partial: bool,
+        has_tags: bool,
+    ) -> String {
         let has_versions = servers::rank_versions(&mut story.sections);
         let left_out = self.tape.sent_in(period).len().saturating_sub(story.messages.len());
         let excerpt = match format::grouped(left_out as u64) {
@@ -453,7 +458,8 @@ impl Case {
         };
         let partial = is_partial.then(|| say!("It may show only a part of the cause.").to_owned());
         let marks = wording::legend(&*self.run, &story.sections, &story.messages, has_versions);
-        Vec::from_iter([Some(excerpt), partial, marks].into_iter().flatten()).join(" ")
+        let tags = has_tags.then(|| say!("Each value has its tag in parentheses.").to_owned());
+        Vec::from_iter([Some(excerpt), partial, tags, marks].into_iter().flatten()).join(" ")
     }
 }
 

@@ -37,12 +37,15 @@ pub(super) struct States {
     pub(super) at_start: Vec<(NodeId, Change)>,
     pub(super) boxes: Vec<(Step, NodeId, Change)>,
     pub(super) labels: BTreeMap<MessageIndex, String>,
+    /// Whether a value in a box has a tag.
+    pub(super) has_tags: bool,
 }
 
 /// What a lane has shown so far.
 struct Lane {
     shown: Shown,
-    value: Option<Change>,
+    /// What it holds under the key of the explanation, and the tag of that.
+    value: Option<(Vec<i64>, Option<String>)>,
     last_write: Option<Cell>,
 }
 
@@ -96,6 +99,7 @@ impl Case {
                 states.boxes.extend(boxes.into_iter().map(|change| (step, *server, change)));
             }
         }
+        states.has_tags = lanes.values().any(|lane| matches!(lane.value, Some((_, Some(_)))));
         Ok(states)
     }
 
@@ -121,13 +125,23 @@ impl Case {
         if key.is_some() {
             changes.retain_mut(|change| lane.keeps_only_news(change));
         }
-        let value =
-            key.filter(|_| run.facts().shows_replicas()).map(|key| servers::value(run, server, key, colours));
-        if value != lane.value {
-            changes.extend(value.clone());
-            lane.value = value;
-        }
+        let key = key.filter(|_| run.facts().shows_replicas());
+        changes.extend(key.and_then(|key| self.new_value(server, lane, key, colours)));
         changes
+    }
+
+    /// The box of what a server holds under a key, unless its lane shows that already.
+    fn new_value(&self, server: NodeId, lane: &mut Lane, key: u32, colours: &ValueColours) -> Option<Change> {
+        let run = &*self.run;
+        let held = run.replicas().remove(&key).and_then(|mut all| all.remove(&server)).unwrap_or_default();
+        let tags = run.state_facts().server(server, &run.node(server)).tags;
+        let tag = tags.into_iter().find(|(own, _)| *own == key).map(|(_, tag)| tag);
+        let mut change = servers::value(run, server, key, colours);
+        if let (Change::Shows(_, cells), Some(tag)) = (&mut change, &tag) {
+            cells.iter_mut().for_each(|cell| cell.label = [&*cell.label, tag].join(" "));
+        }
+        let now = Some((held, tag));
+        (std::mem::replace(&mut lane.value, now) != lane.value).then_some(change)
     }
 
     /// The label of a request, or of the answer that has ended it.

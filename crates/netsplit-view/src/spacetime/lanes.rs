@@ -184,11 +184,20 @@ fn operations(shown: VisibleRun<'_>, scale: &Scale, id: NodeId) -> Vec<Operation
 }
 
 fn bar(shown: VisibleRun<'_>, scale: &Scale, row: &OpRow) -> OperationBar {
-    let (label, answer) = node_picture::operation_line(shown.run, row, shown.horizon.step);
     let returned = row.returned_by(shown.horizon.step).map(|(moment, _)| moment);
-    let (label, answer) = match stale_reads::missed_write(shown.run, row) {
-        Some(_) => (label.replacen('✓', &["! ", say!("stale")].concat(), 1), Answer::Unknown),
-        None => (label, answer),
+    let (label, answer) = match row.returned_by(shown.horizon.step) {
+        Some((moment, outcome)) if stale_reads::missed_write(shown.run, row).is_some() => {
+            let value = format::returned(&row.operation, outcome, format::counts(shown.run.history()));
+            let (asked, took) = (format::operation(&row.operation), moment.time.since(row.invoked.time));
+            let label = format!(
+                "{asked} ! {} {} {}",
+                say!("stale"),
+                value.unwrap_or_default(),
+                format::elapsed(took)
+            );
+            (label, Answer::Unknown)
+        }
+        _ => node_picture::operation_line(shown.run, row, shown.horizon.step),
     };
     OperationBar {
         from_x: scale.x_of(row.invoked),

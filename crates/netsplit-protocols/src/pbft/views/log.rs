@@ -2,6 +2,7 @@
 
 use netsplit_sim::describe::state_facts::EntryKind;
 use netsplit_sim::describe::{Images, LogCell, LogMark, LogPanel, Window};
+use netsplit_sim::history::Operation;
 use netsplit_words::say;
 
 use super::shown_request;
@@ -55,6 +56,11 @@ pub(super) fn panel(
 pub(in crate::pbft) fn kind_at(disk: &Disk, number: u64) -> Option<EntryKind> {
     let (proposal, _) = latest(&disk.entry(SequenceNumber(number)))?;
     entry_kind(proposal.request.as_ref().map(|request| &request.operation))
+}
+
+pub(in crate::pbft) fn operation_at(disk: &Disk, number: u64) -> Option<Operation> {
+    let (proposal, _) = latest(&disk.entry(SequenceNumber(number)))?;
+    Some(proposal.request?.operation)
 }
 
 /// A server's proposal for a sequence number, and the phase that it has reached.

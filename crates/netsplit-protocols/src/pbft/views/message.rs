@@ -53,6 +53,17 @@ pub(in crate::pbft) fn view(message: &Message) -> MessageView {
     MessageView { kind: message.kind(), title, fields }
 }
 
+/// The request in a message, for a diagram. Two clients may ask for the same, so it has its client.
+pub(in crate::pbft) fn content(message: &Message) -> Option<String> {
+    match message {
+        Message::Request(request) => Some(shown_request(Some(request))),
+        Message::PrePrepare(proposal) | Message::Prepare(proposal) | Message::Commit(proposal) => {
+            Some(shown_request(proposal.request.as_ref()))
+        }
+        _ => None,
+    }
+}
+
 /// What the stage draws on a message.
 pub(in crate::pbft) fn label(message: &Message) -> MessageLabel {
     match message {

@@ -6,8 +6,8 @@ use netsplit_sim::history::Value;
 use netsplit_sim::protocol::Message as _;
 use netsplit_words::{say, word};
 
-use super::{field, shown_operation, shown_reading, shown_version};
 use crate::kit::shown::{briefly, operation_label, read_label, value_label};
+use super::{field, server, shown_operation, shown_reading, shown_version};
 use crate::register::message::{Answer, ClientReply, Message, Refusal, Request, VersionInfo};
 use crate::register::state::State;
 use crate::register::types::{OpId, View};
@@ -90,6 +90,9 @@ pub(in crate::register) fn view(message: &Message) -> MessageView {
 pub(in crate::register) fn content(message: &Message) -> Option<String> {
     let name = |(key, state): (&u32, &State)| notation::keyed(*key, shown_reading(state));
     match message {
+        Message::QueryReply(_, state) | Message::Store(_, _, state) if let Some(tag) = server::tag(state) => {
+            Some([shown_reading(state), tag].join(" "))
+        }
         Message::Store(_, key, state) | Message::Replicate(key, state) => Some(name((key, state))),
         Message::Exchange(exchange) if !exchange.store.is_empty() => {
             Some(briefly(&Vec::from_iter(exchange.store.iter().map(name))))

@@ -84,6 +84,21 @@ pub(in crate::register) fn versions(disk: &Disk) -> Vec<(u32, u64)> {
     store.filter_map(|(key, state)| Some((*key, version(state)?))).collect()
 }
 
+/// By key, the tag of each value. A sequence ranks the versions instead.
+pub(in crate::register) fn tags(disk: &Disk) -> Vec<(u32, String)> {
+    disk.store.iter().filter_map(|(key, state)| Some((*key, tag(state)?))).collect()
+}
+
+/// The tag of a value that has been written, outside a sequence.
+pub(super) fn tag(state: &State) -> Option<String> {
+    match state {
+        State::Tagged(Tagged { tag, .. }) if tag.number > 0 && !notation::is_authors() => {
+            Some(tag.to_string())
+        }
+        _ => None,
+    }
+}
+
 /// By key, the timestamp of each value. Only a sequence asks for them.
 pub(in crate::register) fn timestamps(disk: &Disk) -> Vec<(u32, LocalTime)> {
     let store = disk.store.iter().take_while(|_| notation::is_authors());
