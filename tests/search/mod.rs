@@ -9,5 +9,6 @@ mod explanations;
 mod find_figures;
 mod find_nothing;
 mod mutants;
+mod script_explanations;
 mod state_counts;
 mod student_bugs;

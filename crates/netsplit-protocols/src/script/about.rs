@@ -224,6 +224,7 @@ pub(super) fn facts(names: &Names) -> Facts {
         .with_candidates(roles(ScriptRole::Candidate))
         .with_liars(roles(ScriptRole::Liar))
         .with_requests([REQUEST_KIND])
+        .with_role_field(super::shown::ROLE)
         .with_liveness(liveness.map(|(property, _)| property))
 }
 

@@ -22,6 +22,7 @@ pub struct Facts {
     refusals: Vec<u16>,
     liveness: Vec<u16>,
     client_params: &'static [&'static str],
+    role_field: Option<&'static str>,
     has_deletes: bool,
     has_phases: bool,
     shows_replicas: bool,
@@ -75,6 +76,12 @@ impl Facts {
     #[must_use]
     pub fn with_liveness(self, properties: impl IntoIterator<Item = u16>) -> Self {
         Self { liveness: Vec::from_iter(properties), ..self }
+    }
+
+    /// Sets the field that holds a server's role, if properties read the role as a field.
+    #[must_use]
+    pub fn with_role_field(self, name: &'static str) -> Self {
+        Self { role_field: Some(name), ..self }
     }
 
     /// Sets the parameters that may differ between clients, instead of between servers.
@@ -188,6 +195,11 @@ impl Facts {
     /// Whether this property is a liveness property.
     pub fn is_liveness(&self, property: u16) -> bool {
         self.liveness.contains(&property)
+    }
+
+    /// Whether the field with this name holds a server's role.
+    pub fn is_role_field(&self, name: &str) -> bool {
+        self.role_field == Some(name)
     }
 
     /// Whether the parameter with this name belongs to clients.

@@ -135,7 +135,8 @@ impl Case {
         }
         conclusion.at = scenes.iter().map(|scene| scene.at).fold(conclusion.at, Step::max);
         scenes.push(conclusion);
-        scenes.iter_mut().for_each(|scene| self.tell_tampering(scene));
+        let mut drawn = BTreeSet::new();
+        scenes.iter_mut().for_each(|scene| self.tell_tampering(scene, &mut drawn));
         while owners(&scenes).len() > MOST_ARROWS && self.fold(&mut scenes) {}
         scenes
     }

@@ -8,6 +8,7 @@
 //! | messages that did not arrive, and faults | `obstacles` |
 //! | who has held a written value | `copies` |
 //! | the scenes of each subject | `requests`, `discards`, `anomalies`, `properties` |
+//! | those of a script's property | `scripts` and `deadlines`, with `fields`, `attempts` and `timers` |
 //! | the labels and the boxes, from a second replay | `states` |
 //! | from scenes to the story of a [diagram](crate::diagram) | `figure`, with `lanes` |
 //!
@@ -15,9 +16,12 @@
 //! [`Evidence`](netsplit_sim::describe::evidence::Evidence).
 
 mod anomalies;
+mod attempts;
 mod case;
 mod copies;
+mod deadlines;
 mod discards;
+mod fields;
 mod figure;
 mod lanes;
 mod obstacles;
@@ -25,9 +29,11 @@ mod proof;
 mod properties;
 mod requests;
 mod scene;
+mod scripts;
 mod states;
 mod subjects;
 mod tape;
+mod timers;
 
 use std::cell::Cell;
 use std::fmt;

@@ -13,7 +13,7 @@ use netsplit_words::say;
 use super::case::{Case, listed};
 use super::proof::Reach;
 use super::scene::Scene;
-use super::tape::{Flight, Hindrance, MessageIndex};
+use super::tape::{End, Flight, Hindrance, MessageIndex};
 use crate::diagram::story::{Change, TextStyle};
 use crate::diagram::wording;
 use crate::text::{intervention_text, sentence};
@@ -47,6 +47,10 @@ impl Case {
                 |it: &Flight| (it.id.link, it.kind) == (flight.id.link, flight.kind) && it.is_blocked();
             let repeats = self.tape.find(period.clone(), is_repeat).len();
             scene.repeats.extend((repeats > 1 && flight.is_blocked()).then_some((index, repeats)));
+            if let End::Stopped(Hindrance::Crash, missed) = flight.end {
+                // The crash is told first, even if the message was sent before it.
+                scene.at = scene.at.max(self.run.status_at(flight.to(), missed).1.step.min(*period.end()));
+            }
             scene.messages.insert(index);
             scene.missing.insert(index);
             groups.entry((hindrance, flight.from(), flight.kind)).or_default().push(flight.to());
@@ -147,15 +151,18 @@ impl Case {
         })
     }
 
-    /// Begins a scene with what the fault schedule has done to its messages.
-    pub(super) fn tell_tampering(&self, scene: &mut Scene) {
+    /// Begins a scene with what the fault schedule has done to its messages, except those that are `drawn` before it.
+    pub(super) fn tell_tampering(&self, scene: &mut Scene, drawn: &mut BTreeSet<MessageIndex>) {
+        let own = Vec::from_iter(scene.all_messages().filter(|index| drawn.insert(*index)));
         let told = self.run.script().iter().enumerate().filter_map(|(entry, scheduled)| {
             let id = scheduled.what.message().filter(|_| self.applied_in(entry).is_some())?;
-            let mut drawn = scene.all_messages().map(|index| &self.tape.messages[index]);
-            let flight = drawn.find(|flight| match scheduled.what {
-                Intervention::Duplicate(_) => flight.id.copy > 0 && MessageId { copy: 0, ..flight.id } == id,
-                _ => flight.id == id,
-            })?;
+            let flight =
+                own.iter().map(|index| &self.tape.messages[*index]).find(|flight| match scheduled.what {
+                    Intervention::Duplicate(_) => {
+                        flight.id.copy > 0 && MessageId { copy: 0, ..flight.id } == id
+                    }
+                    _ => flight.id == id,
+                })?;
             let (what, from, to) = (self.quoted(flight.kind), flight.from(), flight.to());
             match scheduled.what {
                 Intervention::Duplicate(_) => {
@@ -173,6 +180,11 @@ impl Case {
         });
         let told = latest(told.collect());
         scene.sentences.splice(..0, told);
+        // One arrow alone does not show that a message arrives twice.
+        for copy in own.iter().map(|index| &self.tape.messages[*index]).filter(|it| it.id.copy > 0) {
+            let original = MessageId { copy: 0, ..copy.id };
+            scene.messages.extend(self.tape.find(copy.sent..=copy.sent, |it| it.id == original));
+        }
     }
 
     /// Where a deliberate flaw has acted on the servers of these scenes. A flaw that acts all the time matters most

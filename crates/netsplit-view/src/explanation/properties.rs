@@ -3,46 +3,31 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_scenarios::edit::code;
-use netsplit_scenarios::pausing::pause;
 use netsplit_sim::describe::{Mark, Violation};
 use netsplit_sim::event::EventKind;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::intervention::Intervention;
-use netsplit_sim::run::{Status, Stopped};
+use netsplit_sim::run::Status;
 use netsplit_words::say;
 
 use super::Unexplained;
 use super::case::{Case, listed};
 use super::proof::Reach;
 use super::scene::{Outline, Scene};
-use super::tape::Flight;
-use crate::diagram::story::{Aspect, Cell, Change, TextStyle};
+use super::tape::{Flight, Hindrance};
+use crate::diagram::story::{Change, TextStyle};
 
-/// The causes of a violation are sought among so many steps, and the changes of a script's fields among fewer.
+/// The causes of a violation are sought among so many steps.
 const SEARCHED: u64 = 200_000;
-const FIELDS_FOLLOWED: u64 = 5_000;
 /// The most earlier events of an explanation.
 const MOST_EVENTS: usize = 3;
-/// The most characters of a field's value in a sentence, and of a field in a box.
-const LONGEST_VALUE: usize = 40;
-const LONGEST_BOX: usize = 20;
-
-/// A step that has changed what a property reads at one server.
-struct FieldChange {
-    step: Step,
-    server: NodeId,
-    /// `decision = commit`.
-    fields: Vec<(&'static str, String)>,
-    /// Whether no other server had these values. Otherwise the server has probably just caught up.
-    is_new: bool,
-}
 
 impl Case {
     pub(super) async fn violation(&mut self, name: &str) -> Result<Outline, Unexplained> {
         let properties = self.run.about().properties;
         let found =
             self.run.violations().iter().find(|(_, it)| properties[usize::from(it.property)].name == name);
-        let (moment, Violation { property, note }) = *found.ok_or(Unexplained::Nothing)?;
+        let (moment, violation @ Violation { property, note }) = *found.ok_or(Unexplained::Nothing)?;
         let (end, title) = (moment.step, properties[usize::from(property)].title);
         let mut outline = Outline { key: self.run.about().key_argument(&note), ..Outline::default() };
         outline.title = say!("Why “{title}” is violated", title);
@@ -52,34 +37,20 @@ impl Case {
             return Ok(self.faults_before(outline, verdict));
         }
         self.record(Step(end.0.saturating_sub(SEARCHED)), end).await?;
-        let mut named =
-            BTreeSet::from_iter(code::nodes_of(&*self.run, &note).into_iter().filter(|it| !it.is_client()));
+        let mut in_note = code::nodes_of(&*self.run, &note);
+        in_note.retain(|node| !node.is_client());
+        let mut named = BTreeSet::from_iter(in_note.iter().copied());
         // A liveness property fails at its deadline, whatever happens in that step.
         let is_deadline = self.run.facts().is_liveness(property);
-        let culprit = self.tape.event(end).node.filter(|_| !is_deadline).or(named.first().copied());
+        let culprit = self.tape.event(end).node.filter(|_| !is_deadline).or(in_note.first().copied());
         let leaders = self.two_leaders();
         named.extend(culprit.iter().chain(leaders.iter().flatten()).filter(|node| !node.is_client()));
         let mut conclusion = if is_deadline { Scene::at(end) } else { self.decision(end) };
         if code::is_script(&*self.run) {
-            for change in self.field_changes(property, &named).await? {
-                match self.changing(&change) {
-                    scene if change.step == end => conclusion = scene,
-                    scene => outline.scenes.push(scene),
-                }
-            }
-            // Where no field has changed, the property is probably about a client.
-            let waiting = self
-                .run
-                .history()
-                .iter()
-                .find(|row| row.invoked.step <= end && row.returned_by(end).is_none());
-            if let Some(row) = waiting.filter(|_| outline.scenes.is_empty()) {
-                outline.scenes.push(self.in_brief(row));
-            }
-            outline.scenes.extend(self.overtaken(end).filter(|_| !is_deadline));
-            let mut servers = self.servers_in(outline.scenes.iter().chain([&conclusion]));
-            servers.extend(&named);
-            outline.scenes.extend(self.forgetting(&servers).await?);
+            outline.scenes = match is_deadline {
+                true => self.missed_deadline(violation, &named, culprit, &mut conclusion).await?,
+                false => self.script_violation(violation, &named, &mut conclusion).await?,
+            };
             outline.is_partial = true;
         } else {
             for clue in self.run.facts().evidence().conflicts {
@@ -143,18 +114,6 @@ impl Case {
         outline
     }
 
-    /// The oldest message that the one which a step handles has overtaken on the way to its receiver.
-    fn overtaken(&self, step: Step) -> Option<Scene> {
-        let trigger = &self.tape.messages[self.tape.event(step).handles?];
-        let is_overtaken = |it: &Flight| {
-            (it.to(), it.kind) == (trigger.to(), trigger.kind)
-                && !it.is_blocked()
-                && it.handled_by(step).is_none()
-        };
-        let earlier = self.tape.find(self.tape.first()..=Step(trigger.sent.0.checked_sub(1)?), is_overtaken);
-        self.missing(earlier.get(..1)?, step..=step, None)
-    }
-
     /// The two servers that lead at the end, if one of them has just begun to.
     fn two_leaders(&self) -> Option<Vec<NodeId>> {
         let is_up = |server: &NodeId| self.run.status_at(*server, self.end).0 != Status::Crashed;
@@ -165,7 +124,7 @@ impl Case {
     }
 
     /// What a node has done in a step, and what has led to it.
-    fn decision(&self, step: Step) -> Scene {
+    pub(super) fn decision(&self, step: Step) -> Scene {
         let event = self.tape.event(step);
         if event.node.is_some_and(|node| self.leads_since(node, step) == Some(step)) {
             return self.election(step);
@@ -193,9 +152,14 @@ impl Case {
     }
 
     /// What has made a node act in a step.
-    fn trigger(&self, step: Step) -> Option<String> {
+    pub(super) fn trigger(&self, step: Step) -> Option<String> {
         let event = self.tape.event(self.tape.decided_in(step));
         match (event.handles.map(|index| &self.tape.messages[index]), event.kind?) {
+            (Some(message), _) if message.from() == message.to() => Some(say!(
+                "{node} sends {what} to itself.",
+                node = message.to(),
+                what = self.quoted(message.kind)
+            )),
             (Some(message), _) => {
                 let (what, from, to) = (self.quoted(message.kind), message.from(), message.to());
                 Some(say!("{to} receives {what} from {from}.", to, what, from))
@@ -206,71 +170,6 @@ impl Case {
             }
             _ => None,
         }
-    }
-
-    /// The changes that matter most: the last at each server that the violation names, and then the latest news.
-    async fn field_changes(
-        &mut self,
-        property: u16,
-        named: &BTreeSet<NodeId>,
-    ) -> Result<Vec<FieldChange>, Stopped> {
-        let first = Step(self.end.0.saturating_sub(FIELDS_FOLLOWED));
-        self.go(first).await?;
-        let read = |case: &Self, server| case.run.checks().fields_read(property, server);
-        let mut values = BTreeMap::from_iter(self.run.topology().servers().map(|it| (it, read(self, it))));
-        let mut changes = Vec::new();
-        for step in (first.0 + 1..=self.end.0).map(Step) {
-            self.go(step).await?;
-            let Some(server) = self.tape.event(step).node.filter(|node| !node.is_client()) else { continue };
-            let now = read(self, server);
-            let fields = Vec::from_iter(now.iter().filter(|field| !values[&server].contains(field)).cloned());
-            if !fields.is_empty() {
-                let is_new = values.values().all(|other| fields.iter().any(|field| !other.contains(field)));
-                changes.push(FieldChange { step, server, fields, is_new });
-                values.insert(server, now);
-            }
-            pause().await;
-        }
-        // What a timer does to a server that the violation does not name is rarely a cause.
-        changes.retain(|it| {
-            named.is_empty() || named.contains(&it.server) || self.tape.event(it.step).handles.is_some()
-        });
-        let mut seen = BTreeSet::new();
-        let ranked = changes.into_iter().rev().map(|change| {
-            let is_last_of_named =
-                change.step < self.end && named.contains(&change.server) && seen.insert(change.server);
-            ((change.step < self.end, !is_last_of_named, !change.is_new), change)
-        });
-        let mut ranked = Vec::from_iter(ranked);
-        ranked.sort_by_key(|(rank, _)| *rank);
-        // If the violation names the servers that disagree, the others are bystanders.
-        let earlier = if named.len() < 2 { MOST_EVENTS } else { MOST_EVENTS.min(named.len()) };
-        let count = earlier + usize::from(ranked.first().is_some_and(|(_, change)| change.step == self.end));
-        Ok(ranked.into_iter().take(count).map(|(_, change)| change).collect())
-    }
-
-    fn changing(&self, FieldChange { step, server, fields, .. }: &FieldChange) -> Scene {
-        let mut scene = self.decision(*step);
-        if self.noted(*step).is_none() {
-            let fields =
-                fields.iter().map(|(name, value)| format!("{name} = {}", shortened(value, LONGEST_VALUE)));
-            scene.say(say!(
-                "{node} now has {fields}.",
-                node = server,
-                fields = Vec::from_iter(fields).join(", ")
-            ));
-        }
-        // A role has its own box.
-        let labels =
-            fields.iter().filter(|(name, _)| *name != "role").map(|(name, value)| format!("{name} {value}"));
-        let labels = labels.filter(|label| label.chars().count() <= LONGEST_BOX).take(2);
-        let cells = Vec::from_iter(labels.map(|label| Cell { label, ..Cell::default() }));
-        scene.marks.extend((!cells.is_empty()).then_some((
-            *step,
-            *server,
-            Change::Shows(Aspect::Details, cells),
-        )));
-        scene
     }
 
     /// Takes the messages before the last out of a scene, and tells them.
@@ -284,37 +183,6 @@ impl Case {
             way.messages.extend(scene.messages.take(&index));
         }
         Some(way)
-    }
-
-    /// What the servers of a script have forgotten in their latest restarts.
-    async fn forgetting(&mut self, servers: &BTreeSet<NodeId>) -> Result<Vec<Scene>, Stopped> {
-        let mut scenes = Vec::new();
-        for outage in self.outages(servers, self.tape.first()..=self.end) {
-            let (Some(&crash), Some(&restart)) = (outage.steps.first(), outage.steps.last()) else {
-                continue;
-            };
-            let Some(node) = self.tape.event(restart).node.filter(|_| crash < restart) else {
-                scenes.push(outage);
-                continue;
-            };
-            self.go(Step(crash.0 - 1)).await?;
-            let mut lost = self.run.node(node).fields;
-            self.go(restart).await?;
-            let kept = self.run.node(node).fields;
-            lost.retain(|field| !kept.contains(field));
-            let lost = lost
-                .iter()
-                .take(MOST_EVENTS)
-                .map(|it| format!("{} = {}", it.name, shortened(&it.value, LONGEST_VALUE)));
-            let fields = Vec::from_iter(lost).join(", ");
-            let mut scene = outage;
-            scene.sentences.extend(
-                (!fields.is_empty())
-                    .then(|| say!("{server} no longer has {value}.", server = node, value = fields)),
-            );
-            scenes.push(scene);
-        }
-        Ok(scenes)
     }
 
     /// Adds the conclusion, after the faults that have struck the servers of the scenes since the first of them.
@@ -337,6 +205,11 @@ impl Case {
         };
         let mut lost =
             self.tape.find(period.clone(), |it| it.is_blocked() && it.is_between_servers() && matters(it));
+        if lost.is_empty() && is_script {
+            // A wall that has stopped only heartbeats may still have misled a server.
+            let is_cut = |it: &Flight| it.hindrance(self.end) == Some(Hindrance::Wall);
+            lost = self.tape.find(period.clone(), |it| is_cut(it) && servers.contains(&it.from()));
+        }
         let is_drawn = |index| scenes().any(|scene| scene.messages.contains(&index));
         for _ in 0..1 + usize::from(is_script) {
             // What the named servers have missed goes first, and then the latest fault that has cost anything.
@@ -363,13 +236,5 @@ impl Case {
         let is_partial = outline.is_partial;
         self.conclude(outline, conclusion);
         outline.is_partial |= is_partial && is_script;
-    }
-}
-
-/// Logs grow at the end, so that is kept.
-fn shortened(value: &str, most: usize) -> String {
-    match value.char_indices().rev().nth(most) {
-        Some((at, _)) => ["…", value[at..].split_once(", ").map_or(&value[at..], |(_, rest)| rest)].concat(),
-        None => value.to_owned(),
     }
 }

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_scenarios::edit::code;
+use netsplit_sim::describe::display::MessageLabel;
 use netsplit_sim::event::{Fate, Sent};
 use netsplit_sim::history::OpRow;
 use netsplit_sim::id::{MessageId, NodeId, Step};
@@ -19,6 +20,8 @@ use crate::stage::held_values::ValueColours;
 
 /// The most characters of a script's message that an arrow quotes.
 const LONGEST_QUOTE: usize = 34;
+/// A longer one is cut to so many.
+const SHORTENED_QUOTE: usize = 28;
 
 /// What the second replay is to read.
 pub(super) struct Wanted<'a> {
@@ -90,7 +93,7 @@ impl Case {
         for step in BTreeSet::from_iter(sendings.chain(wanted.steps.iter().map(|(step, _)| *step))) {
             self.go(step).await?;
             for index in wanted.messages.iter().filter(|index| self.tape.messages[**index].sent == step) {
-                states.labels.entry(*index).or_insert_with(|| self.label(*index));
+                states.labels.entry(*index).or_insert_with(|| self.label(*index, wanted.key));
             }
             for (server, lane) in
                 lanes.iter_mut().filter(|(server, _)| wanted.steps.contains(&(step, **server)))
@@ -159,13 +162,24 @@ impl Case {
     }
 
     /// The label of a message that the step at the cursor has sent.
-    fn label(&self, index: MessageIndex) -> String {
+    fn label(&self, index: MessageIndex, key: Option<u32>) -> String {
         let flight = &self.tape.messages[index];
         let id = MessageId { copy: 0, ..flight.id };
         let quote = self.run.message(id).filter(|_| code::is_script(&*self.run)).map(|message| message.title);
         let sent = Sent { id, kind: flight.kind, deliver_at: SimTime::ZERO, fate: Fate::Deliver };
-        quote
-            .filter(|quote| quote.chars().count() <= LONGEST_QUOTE)
-            .unwrap_or_else(|| wording::label(&*self.run, &sent))
+        let label = wording::label(&*self.run, &sent);
+        let has_content = self.run.display().message_label(id) != MessageLabel::Kind;
+        match quote {
+            Some(quote) if quote.chars().count() <= LONGEST_QUOTE => quote,
+            // The explanation of a request has many arrows, and its boxes show the values.
+            Some(quote) if !has_content && key.is_none() => beginning(&quote).unwrap_or(label),
+            _ => label,
+        }
     }
+}
+
+/// The first fields or items of a long quote.
+fn beginning(quote: &str) -> Option<String> {
+    let start = String::from_iter(quote.chars().take(SHORTENED_QUOTE));
+    start.rsplit_once(", ").map(|(whole, _)| format!("{whole}, …"))
 }
