@@ -52,7 +52,8 @@ async fn a_swipe_scrolls_the_article_unless_a_hold_or_a_tool_has_armed_it() {
         let page = story.cold().await;
         article(&page, "raft/lab").await;
         let before = page.moment().await;
-        let (people, size) = (page.look("people()").await, Spot::of(&page.look("({ x: innerWidth, y: innerHeight })").await));
+        let (people, size) =
+            (page.look("people()").await, Spot::of(&page.look("({ x: innerWidth, y: innerHeight })").await));
         let grid = (0..100).map(|it| Spot {
             x: size.x * (f64::from(it % 10) + 0.5) / 10.0,
             y: size.y * (f64::from(it / 10) + 0.5) / 10.0,

@@ -136,7 +136,9 @@ async fn the_live_stage_replaces_the_first_frame_without_a_jump() {
                 let mut shapes = Vec::new();
                 for page in [&waiting, &page] {
                     page.resize(width, height).await;
-                    shapes.push(serde_json::from_value::<Vec<f64>>(page.at_rest(SHAPES).await).expect("a list"));
+                    shapes.push(
+                        serde_json::from_value::<Vec<f64>>(page.at_rest(SHAPES).await).expect("a list"),
+                    );
                 }
                 let offsets = shapes[0].iter().zip(&shapes[1]).map(|(still, live)| (still - live).abs());
                 let is_same = shapes[0].len() == shapes[1].len() && offsets.fold(0.0, f64::max) <= 2.0;

@@ -79,10 +79,7 @@ fn a_write_on_one_side_and_a_read_on_the_other_prove_cap_whenever_they_are_sent(
             play(&mut model, 300);
             assert_eq!(model.session().run().history().len(), before + 2, "nothing else is sent");
             let stage = drawn(&model);
-            assert!(
-                stage.contains("✓ write x=10") && stage.contains(result),
-                "{path} after {millis} ms"
-            );
+            assert!(stage.contains("✓ write x=10") && stage.contains(result), "{path} after {millis} ms");
             let summary = Summary::of(model.session().run(), model.session().record());
             assert_eq!(summary.requests.refused + summary.requests.timed_out == 0, path.ends_with("ap"));
 
@@ -121,7 +118,8 @@ fn a_client_shows_only_its_latest_request() {
     for _ in 0..40 {
         play(&mut model, 17);
         let stage = drawn(&model);
-        let results = stage.split(['<', '>']).filter(|text| text.starts_with(['✓', '!', '…']) && text.contains(" x"));
+        let results =
+            stage.split(['<', '>']).filter(|text| text.starts_with(['✓', '!', '…']) && text.contains(" x"));
         // A result is drawn twice, for its halo, and both clients may have the same.
         assert!((1..=2).contains(&BTreeSet::from_iter(results).len()), "{stage}");
         stale += usize::from(stage.contains("! read x: stale"));

@@ -70,7 +70,11 @@ fn the_verdict_cites_the_visitors_own_stale_read() {
     reader.watch(10.0);
     assert!(verdict(&reader.model).detail.contains("was written"), "an automatic read was stale");
     // The first write may overlap an automatic one.
-    for what in [request(0, Operation::write(0, 100)), request(0, Operation::write(0, 101)), request(1, Operation::read(0))] {
+    for what in [
+        request(0, Operation::write(0, 100)),
+        request(0, Operation::write(0, 101)),
+        request(1, Operation::read(0)),
+    ] {
         intervene(&mut reader, what);
         reader.watch(2.0);
     }

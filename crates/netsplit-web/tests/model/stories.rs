@@ -131,11 +131,7 @@ fn reduced_motion_never_plays_by_itself_and_play_goes_from_event_to_event() {
         steps.push(model.session().run().step().0);
     }
     steps.dedup();
-    assert_eq!(
-        steps,
-        [96, 97, 98, 99],
-        "two seconds are four events at most two of which come in a second"
-    );
+    assert_eq!(steps, [96, 97, 98, 99], "two seconds are four events at most two of which come in a second");
 }
 
 #[test]

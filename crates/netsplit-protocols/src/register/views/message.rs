@@ -6,8 +6,8 @@ use netsplit_sim::history::Value;
 use netsplit_sim::protocol::Message as _;
 use netsplit_words::{say, word};
 
-use crate::kit::shown::{briefly, operation_label, read_label, value_label};
 use super::{field, server, shown_operation, shown_reading, shown_version};
+use crate::kit::shown::{briefly, operation_label, read_label, value_label};
 use crate::register::message::{Answer, ClientReply, Message, Refusal, Request, VersionInfo};
 use crate::register::state::State;
 use crate::register::types::{OpId, View};
