@@ -3,6 +3,7 @@
 use anyhow::{Context, Result, bail};
 use clap::Args;
 use netsplit_explore::study::Variable;
+use netsplit_scenarios::gallery::labs::Lab;
 use netsplit_scenarios::link::Opened;
 use netsplit_scenarios::open::{check, open};
 use netsplit_scenarios::registry::{self, presets};
@@ -17,6 +18,9 @@ pub struct SetArguments {
     /// Whether a sweep goes on to vary the scenario, which may give a setting its effect.
     #[arg(skip)]
     pub is_varied: bool,
+    /// Whether other options add regions, with which a lab's short timeouts would fail healthy requests.
+    #[arg(skip)]
+    pub gets_regions: bool,
 }
 
 fn setting(text: &str) -> Result<(String, String), &'static str> {
@@ -45,6 +49,11 @@ impl SetArguments {
 
     /// A preset comes first wherever it stands, so that the other values override it.
     pub(crate) fn apply(&self, opened: &mut Opened) -> Result<()> {
+        let is_tuned = opened.record.scenario.extension.pacing.is_some();
+        if let Some(lab) = Lab::of(&opened.record.scenario).filter(|_| self.gets_regions && is_tuned) {
+            lab.untune(&mut opened.record);
+            opened.record.forget_claims();
+        }
         if self.set.is_empty() {
             return Ok(());
         }

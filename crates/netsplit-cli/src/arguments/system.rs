@@ -83,6 +83,12 @@ impl SystemArguments {
         Ok((lost > 0).then_some(warning).into_iter().chain(warnings::of_change(&before, record)).collect())
     }
 
+    /// These settings, told whether the options add regions.
+    pub(crate) fn settings(&self, set: &SetArguments) -> SetArguments {
+        let gets_regions = self.sites.is_some() || self.regions.is_some() || self.preset.is_some();
+        SetArguments { set: set.set.clone(), is_varied: set.is_varied, gets_regions }
+    }
+
     /// A warning for each value of `--set` that one of these options replaces, since they are applied after it.
     pub(crate) fn overrides(&self, set: &SetArguments) -> Vec<String> {
         self.given().flat_map(|(option, variables)| set.replaced_by(option, variables)).collect()

@@ -37,7 +37,8 @@ pub(super) fn run(arguments: &SweepArguments, out: &mut dyn Write, err: &mut dyn
 
 /// The scenario, with the changes that the options make to its system.
 fn changed(what: &str, arguments: &SweepArguments, err: &mut dyn Write) -> Result<RunRecord> {
-    let set = SetArguments { set: arguments.set.set.clone(), is_varied: !arguments.vary.is_empty() };
+    let set =
+        SetArguments { is_varied: !arguments.vary.is_empty(), ..arguments.system.settings(&arguments.set) };
     let mut record = source::open_timed(what, &set, err)?.record;
     for warning in arguments.system.apply(&mut record)? {
         writeln!(err, "netsplit: {warning}")?;

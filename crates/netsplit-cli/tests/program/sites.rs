@@ -109,16 +109,16 @@ fn a_small_site_of_cassandra_gets_no_more_replicas_than_servers() {
 }
 
 #[test]
-fn a_lab_whose_timeout_is_too_short_for_its_regions_says_so() {
-    let line =
-        "ask quorum-replication/lab-cassandra --nodes 6 --regions 2 --apart 160ms --rate 50 --until 5s";
+fn a_lab_that_gets_regions_drops_its_short_timeouts_but_not_those_of_the_user() {
+    let options = "--nodes 6 --regions 2 --apart 160ms --rate 50 --until 5s --seed 1";
+    for lab in ["lab-cassandra", "lab-cassandra@1"] {
+        let asked = call(&format!("ask quorum-replication/{lab} {options} --require failed<1%"));
+        assert_eq!((asked.code, asked.err.as_str()), (0, ""), "{lab}");
+    }
+    let short = call(&format!("ask quorum-replication/lab-cassandra {options} --set request_timeout=120ms"));
     assert!(
-        call(line)
-            .err
-            .contains("request_timeout is 150 ms, but a request may need two round trips of 160 ms")
+        short.err.contains("request_timeout is 120 ms, but a request may need two round trips of 160 ms")
     );
-    let real = call(&format!("{line} --set preset=cassandra-5 --seed 1 --require failed<1%"));
-    assert_eq!((real.code, real.err.as_str()), (0, ""));
 }
 
 #[test]

@@ -126,28 +126,28 @@ impl Lab {
     /// Replaces this lab's tuning, which suits only its own network and load, with the ordinary settings that the
     /// command line has too. Settings that the user has changed stay.
     pub fn untune(self, record: &mut RunRecord) {
+        fn reset<T: PartialEq>(own: &mut T, tuned: &T, ordinary: T) {
+            if own == tuned {
+                *own = ordinary;
+            }
+        }
         let own = &mut record.scenario;
-        let Some(mut ordinary) = scenario(self.superseded[0]) else { return };
         let path = self.real.filter(|_| is_real(own)).map_or(self.paths[0], |real| real.path);
-        // A link may have the tuning of an earlier revision.
-        let tunings = revisions(path);
+        // A link may have the first revision, whose clients do not take turns, and whose preset is the older one.
+        let is_current = own.extension.pacing.is_some_and(|pacing| pacing.turn.is_some());
+        let tuned = if is_current { scenario(path) } else { first_revision(path) };
+        let Some((tuned, mut ordinary)) = tuned.zip(scenario(self.superseded[0])) else { return };
         if is_real(own) {
-            // Only the first revisions, whose clients do not take turns, have the older preset.
-            let is_current = own.extension.pacing.is_some_and(|pacing| pacing.turn.is_some());
             let preset = presets::all_names(&own.protocol)[1 + usize::from(is_current)];
             presets::set(&mut ordinary, presets::PARAMETER, presets::parse(preset));
         }
         for (name, value) in ordinary.params {
-            if tunings.iter().any(|tuned| own.params.get(&name) == tuned.params.get(&name)) {
+            if own.params.get(&name) == tuned.params.get(&name) {
                 own.set_param(&name, value);
             }
         }
-        if tunings.iter().any(|tuned| own.seed == tuned.seed) {
-            own.seed = ordinary.seed;
-        }
-        if tunings.iter().any(|tuned| own.network == tuned.network) {
-            own.network = ordinary.network;
-        }
+        reset(&mut own.seed, &tuned.seed, ordinary.seed);
+        reset(&mut own.network, &tuned.network, ordinary.network);
         for (client, ordinary) in own.clients.iter_mut().zip(ordinary.clients.iter().cycle()) {
             client.workload.clone_from(&ordinary.workload);
         }
@@ -184,9 +184,8 @@ fn scenario(path: &str) -> Option<Scenario> {
     Some(gallery::find(path)?.record().ok()?.scenario)
 }
 
-fn revisions(path: &str) -> Vec<Scenario> {
-    let records = gallery::find(path).into_iter().flat_map(|item| (1..).map_while(|at| item.record_at(at)));
-    records.flatten().map(|record| record.scenario).collect()
+fn first_revision(path: &str) -> Option<Scenario> {
+    Some(gallery::find(path)?.record_at(1)?.ok()?.scenario)
 }
 
 fn real_values(protocol: &str) -> Vec<(&'static str, ParamValue)> {

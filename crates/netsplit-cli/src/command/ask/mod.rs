@@ -42,10 +42,11 @@ struct Answer<'a> {
 }
 
 pub(super) fn ask(arguments: &AskArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
+    let set = arguments.system.settings(&arguments.set);
     let source::Design { mut opened, doubt } = if arguments.require.is_empty() {
-        source::Design { opened: source::open_timed(&arguments.what, &arguments.set, err)?, doubt: None }
+        source::Design { opened: source::open_timed(&arguments.what, &set, err)?, doubt: None }
     } else {
-        source::open_design(&arguments.what, &arguments.set, err)?
+        source::open_design(&arguments.what, &set, err)?
     };
     if opened.versus.is_some() {
         writeln!(err, "netsplit: this link compares two runs; the answer is for the first")?;
