@@ -4,13 +4,15 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use netsplit_checkers::lost::{self, Count, Fate};
+use netsplit_scenarios::open::open;
 use netsplit_scenarios::registry::judge;
+use netsplit_scenarios::sequence;
 use netsplit_seeds::at_least;
 use netsplit_sim::id::Step;
 use netsplit_sim::run::Run;
 use netsplit_view::history::Account;
 use netsplit_view::history::losses::Losses;
-use netsplit_view::summary::Summary;
+use netsplit_view::summary::{Status, Summary};
 use rayon::prelude::{IntoParallelIterator, ParallelIterator};
 use serde_json::json;
 
@@ -60,4 +62,15 @@ fn assert_was_lost(run: &dyn Run, [row, next]: [usize; 2], seed: u64) {
     let finals = judge::finals(&judge::with_vanished_keys(&*earlier, earlier.replicas()));
     let fate = lost::fates(&history, &finals, None).into_iter().find(|(it, _)| *it == row);
     assert!(fate.is_some_and(|(_, fate)| fate.is_loss()), "seed {seed}, row {row}: {fate:?}");
+}
+
+#[test]
+fn a_write_that_only_a_crashed_majority_holds_is_not_called_lost() {
+    let text = "cp 3\nS1 writes A\nS3 crashes\nS1 writes B\nS1 crashes\nS2 crashes\nS3 restarts\n";
+    let record = sequence::play(text).unwrap().record;
+    let mut run = open(&record).unwrap();
+    run.seek(run.until()).unwrap();
+    let findings = Summary::of(&*run, &record).correctness.findings;
+    let lost = findings.iter().find(|it| it.name == "lost-writes");
+    assert_eq!(lost.map(|it| it.status), Some(Status::NotChecked));
 }

@@ -6,7 +6,7 @@ use netsplit_checkers::history::{History, Operation, Row};
 use netsplit_checkers::lost::{self, Fate};
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::describe::Replicas;
-use netsplit_sim::run::Run;
+use netsplit_sim::run::{Run, Status as ServerStatus};
 use netsplit_words::say;
 
 use super::{Finding, Status};
@@ -28,6 +28,12 @@ pub(super) fn finding(run: &dyn Run, replicas: &Replicas) -> Option<Finding> {
     }
     let last = LastWrites::of(rows, run.step(), replicas);
     let lost = Vec::from_iter(last.gone().filter(|(_, fate)| fate.is_loss()));
+    let crashed = run.topology().servers().filter(|id| run.status(*id) == ServerStatus::Crashed).count();
+    // Only running servers are compared, and a minority need not have had the write.
+    if !lost.is_empty() && 2 * crashed > usize::from(run.topology().servers) {
+        let why = say!("most servers are down, and their disks may have it");
+        return Some(Finding::new("lost-writes", Status::NotChecked, say!("No write is lost"), why));
+    }
     let names = (!lost.is_empty()).then(|| Account::of_run(run, Arc::default()))?;
     let operation = |row: Row| judge::operation(&rows[row], run.step());
     let mut sentences = lost.iter().take(LISTED).map(|(row, fate)| sentence(&names, &operation, *row, *fate));
