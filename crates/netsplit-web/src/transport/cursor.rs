@@ -17,10 +17,12 @@ pub fn paint(document: &Document, model: &Model) {
 }
 
 fn set_text(document: &Document, selector: &str, text: &str) {
-    if let Ok(Some(element)) = document.query_selector(selector)
-        && element.text_content().as_deref() != Some(text)
-    {
-        element.set_text_content(Some(text));
+    let Ok(Some(element)) = document.query_selector(selector) else { return };
+    // A new text node would make the browser match every `:has` rule again.
+    match element.first_child() {
+        Some(node) if node.node_value().as_deref() == Some(text) => {}
+        Some(node) => node.set_node_value(Some(text)),
+        None => element.set_text_content(Some(text)),
     }
 }
 
