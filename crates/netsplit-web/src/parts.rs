@@ -29,7 +29,7 @@ use netsplit_view::stage::display::DISPLAYS;
 use netsplit_view::stage::graph::GRAPHS;
 use netsplit_view::stage::scene::Scene;
 use netsplit_view::summary::{self, Summary};
-use netsplit_view::text::ending::Ending;
+use netsplit_view::text::ending::{Ending, Heal};
 use yew::Html;
 use yew::html::Scope;
 
@@ -115,7 +115,7 @@ parts! {
     LAB: LabPart = lab in verdicts {
         control: fn(&AppHandle) -> Html = stage::lab_control::lab_control,
         sentence: fn(&Model, Side) -> Option<Sentence> = stage::lab_note::lab_sentence,
-        ending: fn(&Model, Side) -> Option<Ending> = stage::lab_note::lab_ending,
+        ending: fn(&Model, Side, &mut Heal) -> Option<Ending> = stage::lab_note::lab_ending,
         place_wall: fn(&AppHandle) = stage::lab_note::place_wall,
     }
 

@@ -51,7 +51,7 @@ impl Case {
         }
         match late {
             Some(late) => {
-                scenes.extend(self.late_arrival(late, changes.iter().take(count).map(|it| it.step)).await?)
+                scenes.extend(self.late_arrival(late, changes.iter().take(count).map(|it| it.step)).await?);
             }
             None => scenes.extend(overtaken),
         }

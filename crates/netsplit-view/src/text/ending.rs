@@ -4,17 +4,17 @@ use std::collections::BTreeSet;
 
 use netsplit_sim::fault::{self, FaultKind};
 use netsplit_sim::history::{Function, OpRow, Outcome, Value};
-use netsplit_sim::id::{Link, Step};
+use netsplit_sim::id::{Link, NodeId, Step};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
 use crate::format;
-use crate::stage::logs::{Authority, Logs};
+use crate::stage::logs::{Authority, Entry, Logs};
 use crate::stage::wall_picture::side_view;
 
-/// So many indexes at the end of the logs are searched for entries that will be discarded.
-const SEARCHED: usize = 64;
+/// So many indexes of the logs are watched after a heal. Half of them lie before the end of the longest log.
+const WATCHED: u64 = 64;
 /// More entries than this are counted, not named.
 const MOST_NAMED: usize = 6;
 
@@ -23,54 +23,100 @@ const MOST_NAMED: usize = 6;
 pub struct Ending {
     /// Up to three short sentences.
     pub text: String,
-    /// The step that invoked the first write that is discarded.
+    /// The step that invoked the first write that is discarded, once no log has its entry.
     pub discarded: Option<Step>,
 }
 
-impl Ending {
-    /// The ending, during the short time after a heal in which the state of the servers shows it.
-    pub fn of(run: &dyn Run) -> Option<Self> {
+/// Watches a run from a heal on. The servers show what it does only for a moment, and then keep no trace of it.
+#[derive(Default)]
+pub struct Heal {
+    /// What the replicas of a store have agreed on.
+    agreement: Option<String>,
+    leadership: Option<Leadership>,
+}
+
+/// The leader with the oldest epoch at the time of the heal.
+struct Leadership {
+    leader: NodeId,
+    epoch: Option<u64>,
+    first_index: u64,
+    /// The writes that it has appended, in the order of its log.
+    entries: Vec<Entry>,
+}
+
+impl Heal {
+    /// The ending so far. Call it whenever the run has advanced.
+    pub fn ending(&mut self, run: &dyn Run) -> Option<Ending> {
         if run.applied() == 0 || !run.walls().is_empty() {
             return None;
         }
-        match run.facts().log() {
-            Some(_) => Self::of_logs(run),
-            None => reconciliation(run).map(|text| Self { text, discarded: None }),
+        if run.facts().log().is_some() {
+            self.leadership = self.leadership.take().or_else(|| Leadership::of(run));
+            return self.leadership.as_mut()?.ending(run);
         }
+        self.agreement = self.agreement.take().or_else(|| reconciliation(run));
+        self.agreement.clone().map(|text| Ending { text, discarded: None })
+    }
+}
+
+impl Leadership {
+    fn of(run: &dyn Run) -> Option<Self> {
+        let logs = is_healed(run).then(|| Logs::latest(run, 1))?;
+        let leaders = logs.rows.iter().filter(|row| row.authority != Authority::None);
+        let row = leaders.min_by_key(|row| row.epoch)?;
+        let first_index = logs.last.saturating_sub(WATCHED / 2).max(1);
+        Some(Self { leader: row.node, epoch: row.epoch, first_index, entries: Vec::new() })
     }
 
-    /// An entry that another has replaced in a committed log is certain to go, and so is an old leader.
-    fn of_logs(run: &dyn Run) -> Option<Self> {
-        let logs = is_healed(run).then(|| Logs::latest(run, SEARCHED))?;
-        let old = logs.rows.iter().find(|row| row.authority == Authority::OldLeader);
-        let stepping_down = old.map(|row| say!("{leader} steps down.", leader = row.name));
-        let mut doomed = Vec::new();
-        for entry in logs.entries().filter(|entry| entry.is_doomed && entry.operation.is_some()) {
-            if !doomed.iter().any(|(operation, _)| *operation == entry.operation) {
-                doomed.push((entry.operation, entry.cell.label.clone()));
-            }
-        }
-        let count = doomed.len();
-        let names = format::joined(&Vec::from_iter(doomed.iter().map(|(_, label)| label.clone())));
-        let discarding = match count {
-            0 => None,
-            1 => Some(say!("The entry {names} was never committed, and is discarded.", names)),
-            2..=MOST_NAMED => {
-                Some(say!("The entries {names} were never committed, and are discarded.", names))
-            }
-            _ => Some(say!("{count} entries were never committed, and are discarded.", count)),
+    fn ending(&mut self, run: &dyn Run) -> Option<Ending> {
+        let logs = Logs::window(run, Some(self.first_index), |_| WATCHED);
+        let row = logs.rows.iter().find(|row| row.node == self.leader)?;
+        let known = self.entries.last().map_or(0, |entry| entry.cell.index);
+        let is_new = |entry: &&Entry| Some(entry.epoch) == self.epoch && entry.cell.index > known;
+        self.entries.extend(row.entries.iter().flatten().filter(is_new).cloned());
+
+        // Once another entry is committed in the place of one, those after it cannot be committed either.
+        let is_replaced = |own: &Entry| {
+            logs.entries()
+                .any(|it| it.cell.settled && it.cell.index == own.cell.index && it.epoch != own.epoch)
         };
-        let first = doomed.first().and_then(|(operation, _)| *operation);
-        let discarded = run.history().iter().rfind(|row| Some(row.operation) == first);
-        // Its value would otherwise appear in the logs just after it was said to be gone.
-        let retry = doomed.iter().find_map(|(operation, name)| {
-            let row = run.history().iter().rfind(|row| Some(row.operation) == *operation)?;
-            let is_waiting = row.returned_by(run.step()).is_none();
-            is_waiting.then(|| say!("{client} may send {name} again.", client = row.client, name))
-        });
-        let text = Vec::from_iter([stepping_down, discarding, retry].into_iter().flatten()).join(" ");
-        (!text.is_empty()).then(|| Self { text, discarded: discarded.map(|row| row.invoked.step) })
+        let gone = self.entries.iter().skip_while(|own| !is_replaced(own));
+        let gone = Vec::from_iter(gone.filter(|entry| entry.operation.is_some()));
+        let has_stepped_down = row.authority != Authority::Leader || row.epoch != self.epoch;
+        let sentences = [
+            has_stepped_down.then(|| say!("{leader} steps down.", leader = row.name)),
+            discarding(&gone),
+            gone.iter().find_map(|entry| retry(run, &logs, entry)),
+        ];
+        let text = Vec::from_iter(sentences.into_iter().flatten()).join(" ");
+        // An explanation knows only what has happened.
+        let is_erased = |own: &&&Entry| {
+            !row.entries.iter().flatten().any(|it| (it.cell.index, it.epoch) == (own.cell.index, own.epoch))
+        };
+        let discarded = gone.first().filter(is_erased).and_then(|entry| request(run, entry));
+        (!text.is_empty()).then(|| Ending { text, discarded: discarded.map(|row| row.invoked.step) })
     }
+}
+
+fn request<'run>(run: &'run dyn Run, entry: &Entry) -> Option<&'run OpRow> {
+    run.history().iter().rfind(|row| Some(row.operation) == entry.operation)
+}
+
+fn discarding(gone: &[&Entry]) -> Option<String> {
+    let count = gone.len();
+    let names = format::joined(&Vec::from_iter(gone.iter().map(|entry| entry.cell.label.clone())));
+    Some(match count {
+        0 => return None,
+        1 => say!("The entry {names} was never committed, and is discarded.", names),
+        2..=MOST_NAMED => say!("The entries {names} were never committed, and are discarded.", names),
+        _ => say!("{count} entries were never committed, and are discarded.", count),
+    })
+}
+
+/// Why the value of a discarded entry is in the logs again.
+fn retry(run: &dyn Run, logs: &Logs, gone: &Entry) -> Option<String> {
+    logs.entries().find(|entry| entry.operation == gone.operation && entry.epoch != gone.epoch)?;
+    Some(say!("{client} has sent {name} again.", client = request(run, gone)?.client, name = gone.cell.label))
 }
 
 /// Whether there have been faults, all of them walls, and none stands any more.

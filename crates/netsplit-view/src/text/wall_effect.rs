@@ -105,7 +105,7 @@ impl WallEffect {
                 servers
             ),
             (Some(StaleRead { writer, newer, .. }), _, false) => say!(
-                "{client} got an answer, but a stale one: it missed {writer}’s write of {newer}.",
+                "Some reads get an answer, but a stale one. The first: {client} missed {writer}’s write of {newer}.",
                 client,
                 writer,
                 newer = shown_value(newer)

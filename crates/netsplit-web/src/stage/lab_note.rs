@@ -3,7 +3,7 @@
 use netsplit_scenarios::gallery::labs::Lab;
 use netsplit_sim::intervention::Intervention;
 use netsplit_view::stage::groups::Partition;
-use netsplit_view::text::ending::{Ending, is_healed};
+use netsplit_view::text::ending::{Ending, Heal, is_healed};
 use netsplit_view::text::lab_note::{self, Miss};
 use netsplit_view::text::wall_effect::WallEffect;
 use netsplit_words::{say, told};
@@ -35,10 +35,10 @@ pub(crate) fn lab_sentence(model: &Model, side: Side) -> Option<Sentence> {
     })
 }
 
-/// What a heal has done, while the servers of a lab show it.
-pub(crate) fn lab_ending(model: &Model, side: Side) -> Option<Ending> {
+/// What a heal has done in a lab.
+pub(crate) fn lab_ending(model: &Model, side: Side, heal: &mut Heal) -> Option<Ending> {
     let session = model.sides().side(side);
-    told_lab(model, session).and_then(|_| Ending::of(session.run()))
+    told_lab(model, session).and_then(|_| heal.ending(session.run()))
 }
 
 fn told_lab(model: &Model, session: &Session) -> Option<Lab> {

@@ -6,7 +6,7 @@
 use netsplit_sim::id::Step;
 use netsplit_sim::time::SimDuration;
 use netsplit_view::text::election;
-use netsplit_view::text::ending::Ending;
+use netsplit_view::text::ending::{Ending, Heal};
 use netsplit_view::text::narrator::Narrator;
 use netsplit_view::text::sentence::Headline;
 use netsplit_words::say;
@@ -70,17 +70,17 @@ impl Sentence {
 pub struct SentenceChooser {
     narrator: Narrator,
     shown: Option<Shown>,
-    ending: Option<KeptEnding>,
+    heal: Heal,
+    /// The visitor's place when `heal` last saw the run.
+    place: Option<VisitorsPlace>,
 }
 
-/// The servers show an ending only for a moment, but its sentence stays until the visitor acts.
-struct KeptEnding {
-    ending: Ending,
-    since: Step,
-    /// Where the visitor has paused. Stepping from there brings the narration back.
-    paused_at: Option<Step>,
+/// An ending stays until the visitor acts: changes the run, rewinds it, or steps through it.
+struct VisitorsPlace {
     /// As in [`Shown`].
     schedule: ((u64, usize), usize),
+    step: Step,
+    is_paused: bool,
 }
 
 struct Shown {
@@ -120,23 +120,17 @@ impl SentenceChooser {
     }
 
     fn ending(&mut self, model: &Model, side: Side, schedule: ((u64, usize), usize)) -> Option<Sentence> {
-        let run = model.sides().side(side).run();
-        let current = LAB.get().ok().and_then(|lab| (lab.ending)(model, side));
-        let is_under_way = current.is_some();
+        let step = model.sides().side(side).run().step();
         let is_paused = !model.playback().is_moving() && model.ui().explaining.is_none();
-        let paused_at = is_paused.then(|| run.step());
-        self.ending.take_if(|kept| {
-            let before = std::mem::replace(&mut kept.paused_at, paused_at);
-            let has_stepped = before.zip(paused_at).is_some_and(|(before, now)| before != now);
-            kept.schedule != schedule || run.step() < kept.since || has_stepped
+        let before = self.place.replace(VisitorsPlace { schedule, step, is_paused });
+        let has_acted = before.is_some_and(|before| {
+            let has_stepped = before.is_paused && is_paused && before.step != step;
+            before.schedule != schedule || step < before.step || has_stepped
         });
-        if self.ending.is_none() {
-            self.ending = current.map(|ending| KeptEnding { ending, since: run.step(), paused_at, schedule });
+        if has_acted {
+            self.heal = Heal::default();
         }
-        let mut ending = self.ending.as_ref()?.ending.clone();
-        // An explanation knows only what has happened.
-        ending.discarded.take_if(|_| is_under_way);
-        Some(Sentence::Ending(ending))
+        (LAB.get().ok()?.ending)(model, side, &mut self.heal).map(Sentence::Ending)
     }
 
     fn current(&mut self, model: &Model, side: Side, has_played_on: bool) -> Sentence {

@@ -13,7 +13,7 @@ use netsplit_view::picture::{self, Subject, What};
 use netsplit_view::stage::board::Board;
 use netsplit_view::stage::layout::StageSize;
 use netsplit_view::summary::Summary;
-use netsplit_view::text::ending::Ending;
+use netsplit_view::text::ending::Heal;
 use netsplit_view::text::lab_note::{awaited_election, better_wall, rival_write};
 use netsplit_web::stage::draw::dim::Dim;
 use netsplit_web::stage::shown::{Memory, StageSnapshot};
@@ -99,10 +99,10 @@ fn healing_tells_what_has_won_and_only_ap_loses_a_write() {
             ("quorum-replication/lab-nrw", "The replicas agree again"),
         ] {
             let mut model = divided(path, millis);
-            assert_eq!(Ending::of(model.session().run()), None);
+            assert_eq!(Heal::default().ending(model.session().run()), None);
             model.update(Msg::Intervene { what: Intervention::RemoveWall(WallId(1)), sketch: None });
             play(&mut model, 290);
-            let told = Ending::of(model.session().run()).map(|it| it.text).unwrap_or_default();
+            let told = Heal::default().ending(model.session().run()).map(|it| it.text).unwrap_or_default();
             assert!(
                 told.contains(words) && told.contains("lost") == path.ends_with("ap"),
                 "{path} after {millis} ms: {told}"

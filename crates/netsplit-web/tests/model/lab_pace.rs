@@ -95,24 +95,37 @@ fn log(run: &dyn Run, server: NodeId) -> Vec<(String, u64)> {
 #[test]
 fn after_the_heal_raft_names_exactly_the_entries_that_it_discards_until_the_visitor_acts() {
     let old_leader = NodeId::server(1);
-    for tenths in (0..40).step_by(3) {
+    let mut with_discards = 0;
+    for tenths in (0..40_u32).step_by(3) {
         let mut reader = Reader::new("", "#scenario=raft/lab");
         reader.watch(f64::from(tenths) / 10.0);
         reader.tap_wall();
-        reader.watch(30.0);
-        let before = log(reader.model.session().run(), old_leader);
+        // After the shorter times, the other side has no leader yet, or none that has committed anything.
+        reader.watch([9.0, 12.0, 26.0][tenths as usize / 3 % 3]);
         act(&mut reader.model, "heal").unwrap();
-        let told = reader.watch(30.0);
+        let (mut before, mut text) = (Vec::new(), String::new());
+        for _ in 0..400 {
+            let appended = log(reader.model.session().run(), old_leader);
+            before
+                .extend(Vec::from_iter(appended.into_iter().filter(|it| it.1 == 1 && !before.contains(it))));
+            text = reader.watch(0.1).swap_remove(0).0;
+        }
         let after = log(reader.model.session().run(), old_leader);
-        let [(text, _)] = &told[..] else { panic!("{tenths}: {told:?}") };
-        assert!(text.starts_with("n2 steps down. ") && text.contains("discarded."), "{text}");
         let gone = before.iter().filter(|entry| !after.contains(entry)).map(|(label, _)| label.as_str());
-        let named = text.split([' ', ',']).take_while(|word| *word != "never").filter(|word| word.len() == 1);
-        assert_eq!(Vec::from_iter(named), Vec::from_iter(gone), "{text}");
-        assert!(matches!(reader.sentence(), Sentence::Ending(Ending { discarded: Some(_), .. })));
+        let gone = Vec::from_iter(gone);
+        assert!(
+            text.starts_with("n2 steps down.") && text.contains("discarded.") != gone.is_empty(),
+            "{text}"
+        );
+        let words = text.split([' ', ',']).take_while(|word| *word != "never");
+        assert_eq!(Vec::from_iter(words.filter(|word| word.len() == 1)), gone, "{text}");
+        let explains = matches!(reader.sentence(), Sentence::Ending(Ending { discarded: Some(_), .. }));
+        assert_eq!(explains, !gone.is_empty());
+        with_discards += usize::from(explains);
         reader.tap_wall();
         assert_ne!(reader.sentence().text(), text);
     }
+    assert!(with_discards >= 8, "{with_discards}");
 }
 
 #[test]

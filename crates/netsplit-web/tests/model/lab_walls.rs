@@ -169,12 +169,14 @@ fn check_split(Variant { record, needs }: &Variant, mut run: Box<dyn Run>, split
 
     // Split votes take a while.
     let seconds = if record.scenario.protocol == "raft" { 80.0 } else { 40.0 };
+    let earlier = run.history().len();
     run.seek(run.now() + playing(record, seconds)).unwrap();
-    let ended = run
-        .history()
+    let ended = run.history()[earlier..]
         .iter()
         .filter_map(|row| Some(((row.client, row.operation.is_read()), &row.returned.as_ref()?.1)));
-    for ((client, is_read), last) in BTreeMap::from_iter(ended) {
+    let ended = BTreeMap::from_iter(ended);
+    assert!(topology.clients().all(|client| ended.keys().any(|(own, _)| *own == client)), "{case}");
+    for ((client, is_read), last) in ended {
         let has_enough = size(is_across(client)) >= needs[usize::from(!is_read)];
         assert_eq!(matches!(last, Outcome::Ok(_) | Outcome::Many(_)), has_enough, "{client}: {case}");
     }

@@ -61,7 +61,7 @@ impl Reader {
 fn a_lab_invites_then_says_what_the_wall_has_caused() {
     for (lab, effect) in [
         (LABS[0], "c2 reaches 1 of 3 servers: too few, so its requests fail. Now try AP."),
-        (AP, "got an answer, but a stale one: it missed c"),
+        (AP, "but a stale one. The first: c"),
         (LABS[1], "c2 reaches 1 of 3 servers: too few, so its requests fail."),
         (LABS[2], "c2 reaches 2 of 5 servers: too few, so its writes fail."),
     ] {

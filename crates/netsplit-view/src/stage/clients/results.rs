@@ -92,7 +92,7 @@ pub(crate) fn is_by_hand(run: &dyn Run, row: &OpRow) -> bool {
 }
 
 /// The one of a client's requests, latest first, that says most. A client is nearly always waiting, so that is the
-/// last one that has ended, unless a success would hide an unusually long wait.
+/// last one that has ended, unless a success is long past, or would hide an unusually long wait.
 fn telling<'run>(run: &dyn Run, mut rows: impl Iterator<Item = &'run OpRow>) -> Option<&'run OpRow> {
     let latest = rows.next()?;
     // A sequence has written each request on purpose, and its time says nothing.
@@ -103,7 +103,10 @@ fn telling<'run>(run: &dyn Run, mut rows: impl Iterator<Item = &'run OpRow>) -> 
         Some((_, Outcome::Fail | Outcome::Info)) => true,
         // The request of a client whose turn it is is what the stage shows.
         Some(_) if run.extension().pacing.is_some_and(|it| it.turn.is_some()) => false,
-        Some((end, _)) => run.now().since(latest.invoked.time).0 / 2 < end.time.since(before.invoked.time).0,
+        Some((end, _)) => {
+            let took = end.time.since(before.invoked.time);
+            latest.invoked.time.since(end.time) < took && run.now().since(latest.invoked.time).0 / 2 < took.0
+        }
         None => false,
     };
     rows.next().filter(|_| latest.returned_by(run.step()).is_none()).filter(says_more).or(Some(latest))

@@ -292,6 +292,9 @@ pub(in crate::stage) fn node_with_facts(
         store,
     };
     let is_liar = run.facts().is_liar(view.role);
+    // A lab's values are letters too. Its one request at a time shows who coordinates it.
+    let takes_turns = run.extension().pacing.is_some_and(|pacing| pacing.turn.is_some());
+    let has_evident_role = facts.has_evident_role || takes_turns && value.is_some();
     (
         picture,
         NodeFacts {
@@ -301,7 +304,7 @@ pub(in crate::stage) fn node_with_facts(
             epoch: facts.epoch,
             old_role: None,
             value,
-            has_evident_role: facts.has_evident_role,
+            has_evident_role,
             is_in_trouble: facts.is_in_trouble && status == Status::Up,
             progress,
         },
