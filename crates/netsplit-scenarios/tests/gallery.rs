@@ -164,7 +164,10 @@ fn every_moment_has_an_expectation_and_time_to_be_read() {
 
 #[test]
 fn a_revision_that_adds_moments_has_the_same_run() {
-    for item in gallery().iter().filter(|item| item.path.starts_with("raft/") && item.revision > 1) {
+    let is_story = |item: &netsplit_scenarios::gallery::GalleryItem| {
+        item.path.starts_with("raft/") && !item.path.starts_with("raft/lab")
+    };
+    for item in gallery().iter().filter(|item| is_story(item) && item.revision > 1) {
         let digests = [item.revision - 1, item.revision].map(|revision| {
             let record = item.record_at(revision).expect(item.path).expect(item.path);
             assert!(revision == item.revision || record.scenario.extension.moments.is_empty());

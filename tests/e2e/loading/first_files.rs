@@ -96,13 +96,13 @@ async fn a_lab_shows_its_nodes_at_once_and_the_run_draws_them_in_the_same_places
         let page = slow_for(story, "/_bg.wasm/").await;
         for (way, (width, height), count) in [
             ("?play=0", (1366, 650), 7),
-            ("?embed=1#scenario=register/lab-cp", (390, 520), 7),
+            ("?embed=1#scenario=register/lab-cp", (390, 520), 5),
             ("?play=0#scenario=quorum-replication/lab-nrw", (1920, 1080), 5),
             ("#scenario=raft/minority-leader", (1366, 650), 0),
         ] {
             page.resize(width, height).await;
             page.visit(&format!("{}{way}", address())).await;
-            let still = shapes(&page, ".is-shown circle, .is-shown rect").await;
+            let still = shapes(&page, ".is-shown :is(.node-body, .client-body)").await;
             assert_eq!(still.len(), count, "{way}");
             // The bar is removed from the document when the page starts, so record its last value.
             let watch = "const bar = document.querySelector('.shell-progress');

@@ -103,7 +103,7 @@ async fn the_history_of_a_file_is_shown_in_both_themes_at_three_sizes() {
 /// Opens a file with the history panel's button.
 async fn choose_file(page: &Page, name: &str, text: &str) {
     if page.look("!document.querySelector('.history')").await == json!(true) {
-        page.click("document.querySelector('#tab-history')").await;
+        page.open_panel("history").await;
     }
     page.until("the history can be opened", "document.querySelector('.history-open input')").await;
     hand_over(page, "document.querySelector('.history-open input')", name, text).await;

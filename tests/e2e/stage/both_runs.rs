@@ -106,7 +106,7 @@ async fn two_runs_are_shown_in_both_themes_at_three_sizes_and_no_words_lie_over_
         let page = cp_beside_ap(&story.fresh().await).await;
         draw_wall(&page, ".pane.second").await;
         page.play().await;
-        page.until("the verdict turns", &format!("/Not linearizable/.test({VERDICTS}[1])")).await;
+        page.until("the verdict turns", &format!("/Not consistent/.test({VERDICTS}[1])")).await;
         page.pause().await;
         let link = page.copy_link().await;
         let fragment = link.split_once('#').expect("a link has a fragment").1;
@@ -114,7 +114,7 @@ async fn two_runs_are_shown_in_both_themes_at_three_sizes_and_no_words_lie_over_
             for (width, height) in sizes(theme) {
                 page.resize(width, height).await;
                 page.go(&format!("?theme={theme}#{fragment}")).await;
-                page.until("both are judged", &format!("{VERDICTS}.every((said) => /inearizab/.test(said))"))
+                page.until("both are judged", &format!("{VERDICTS}.every((said) => /onsistent/.test(said))"))
                     .await;
                 page.picture(&format!("both-runs-{theme}-{width}x{height}")).await;
                 let mut complaints = violations(&page).await;

@@ -81,7 +81,8 @@ async fn the_same_wall_makes_the_available_design_answer_wrongly_and_healing_tak
         page.play().await;
         page.until(
             "replicas agree, and the violation stays",
-            "all('.correctness').some((card) => /^✗ Not consistent.*Replicas now agree/.test(tidy(card.textContent)))",
+            "new Set(all('.node-value').map((it) => it.textContent)).size === 1
+                && all('.correctness').some((card) => /^✗ Not consistent/.test(tidy(card.textContent)))",
         )
         .await;
         page.pause().await;
@@ -172,7 +173,7 @@ fn says(id: &str, pattern: &str) -> String {
 
 async fn open_history(page: &Page) {
     if page.look("!document.querySelector('.history')").await == json!(true) {
-        page.click("document.querySelector('#tab-history')").await;
+        page.open_panel("history").await;
     }
     page.until("the history is shown", "document.querySelector('.history-op')").await;
 }

@@ -203,7 +203,7 @@ async fn the_links_of_the_demo_act_on_its_figures() {
     tell("labs-driven", async |story| {
         let page = demo(story).await;
         for (link, lab, says) in [
-            ("cut the network", "cap", "c1 reaches 2 of 5 servers: too few"),
+            ("cut the network", "cap", "c1 reaches 1 of 3 servers: too few"),
             ("let every server answer", "cap", "but a stale one"),
             ("Remove the wall", "cap", "again"),
             ("Cut off one replica", "dial", "c1 reaches 1 of 3 servers: too few"),

@@ -78,13 +78,13 @@ async fn a_learner_partitions_three_systems() {
 
 async fn cap_theorem(reader @ Reader { page, .. }: &Reader) {
     reader.open_lab("CAP", "CAP lab").await;
-    reader.drop_wall("n5", BESIDE).await;
+    reader.drop_wall("n3", BESIDE).await;
     reader.find("Unavailable for c1").await;
     reader.press("AP").await;
     reader.find("Not consistent").await;
     page.click("button(/^Take away the wall/)").await;
     let value = |node| format!("nameOf(grip('node:{node}')).split('x = ')[1].split(',')[0]");
-    page.until("the sides agree", &format!("{} === {}", value("n5"), value("n2"))).await;
+    page.until("the sides agree", &format!("{} === {}", value("n3"), value("n2"))).await;
 }
 
 async fn quorums(reader @ Reader { page, .. }: &Reader) {

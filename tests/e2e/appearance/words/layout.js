@@ -29,12 +29,18 @@ const outOfReach = () => {
   });
 };
 
+/** Whether a server has the colour of a leader, which says their term for both. @param {Element} node */
+const sharesTerm = (node) => {
+  const epoch = [...node.classList].find((name) => name.startsWith('epoch-'));
+  return !node.matches('.tone-lead') && document.querySelector(`.node.tone-lead.${epoch}:not(.is-old)`) !== null;
+};
+
 /** Servers without their term or value, and clients without their result, in type of at least 12 px. */
 const withoutMeaning = () =>
   shownParts('.node').filter((node) => {
     const lines = shownParts('.client-last, .node-badge, .store-row', node);
     const legible = lines.filter((line) => Number.parseFloat(getComputedStyle(line).fontSize) >= 12);
-    return !legible.some((line) => /^[✓✗?…] \S|^term |^x[= ]/.test(labelOf(line)));
+    return !sharesTerm(node) && !legible.some((line) => /^[✓✗?…] \S|^term |^x[= ]/.test(labelOf(line)));
   });
 
 /** Texts under 12 px. Names in crowded places, subscripts and the legend's copy of a letter may be smaller. */

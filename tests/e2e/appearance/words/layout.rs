@@ -91,16 +91,21 @@ async fn on_a_laptop_the_stage_has_most_of_the_window_and_large_servers() {
 }
 
 #[tokio::test]
-async fn the_first_screen_has_at_most_25_controls_and_metrics_and_answers_share_a_tab() {
+async fn the_first_screen_has_few_controls_and_words_and_metrics_and_answers_share_a_tab() {
     tell("layout-controls", async |story| {
         let page = story.fresh().await;
         page.resize(1366, 650).await;
         page.go("").await;
         page.until("both verdicts and the lab are there", "all('.outcome').length > 1 && all('.lab')[0]")
             .await;
-        let controls = "all('button, a[href], input, select, [role=slider]').filter(isShown).map(nameOf)";
-        let controls = texts(&page.look(controls).await);
-        assert!(controls.len() <= 25, "{controls:?}");
+        let seen = ".filter((it) => it.checkVisibility({ opacityProperty: true, visibilityProperty: true }) && !it.closest('.unseen'))";
+        let controls = format!("all('button, a[href], input, select, [role=slider]'){seen}.map(nameOf)");
+        let controls = texts(&page.look(&controls).await);
+        assert!(controls.len() <= 14, "{controls:?}");
+        let own_words = "[...it.childNodes].flatMap((node) => node.data?.match(/\\S*\\p{L}\\S*/gu) ?? [])";
+        let words = texts(&page.look(&format!("all('.app :not(title)'){seen}.flatMap((it) => {own_words})")).await);
+        assert!(words.len() <= 90, "{words:?}");
+        page.click("button(/^Pause$/)").await;
         page.open_panel("metrics").await;
         for (view, content) in [("Answers", ".answers"), ("Charts", ".metrics")] {
             page.click(&format!("button(/^{view}$/)")).await;
