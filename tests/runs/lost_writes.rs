@@ -65,12 +65,23 @@ fn assert_was_lost(run: &dyn Run, [row, next]: [usize; 2], seed: u64) {
 }
 
 #[test]
-fn a_write_that_only_a_crashed_majority_holds_is_not_called_lost() {
-    let text = "cp 3\nS1 writes A\nS3 crashes\nS1 writes B\nS1 crashes\nS2 crashes\nS3 restarts\n";
-    let record = sequence::play(text).unwrap().record;
-    let mut run = open(&record).unwrap();
-    run.seek(run.until()).unwrap();
-    let findings = Summary::of(&*run, &record).correctness.findings;
-    let lost = findings.iter().find(|it| it.name == "lost-writes");
-    assert_eq!(lost.map(|it| it.status), Some(Status::NotChecked));
+fn a_write_on_a_crashed_disk_is_lost_only_after_a_failover() {
+    for (text, status) in [
+        (
+            "cp 3\nS1 writes A\nS3 crashes\nS1 writes B\nS1 crashes\nS2 crashes\nS3 restarts\n",
+            Status::NotChecked,
+        ),
+        ("ap 3\nS1 writes A\npartition S1 | S2 S3\nS1 writes B\nS1 crashes\n", Status::NotChecked),
+        (
+            "leader-follower L F\nL writes A\nL writes B, reaching nobody\nL crashes\nF is promoted\n",
+            Status::Failed,
+        ),
+    ] {
+        let record = sequence::play(text).unwrap().record;
+        let mut run = open(&record).unwrap();
+        run.seek(run.until()).unwrap();
+        let findings = Summary::of(&*run, &record).correctness.findings;
+        let lost = findings.iter().find(|it| it.name == "lost-writes");
+        assert_eq!(lost.map(|it| it.status), Some(status), "{text}");
+    }
 }

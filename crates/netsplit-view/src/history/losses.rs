@@ -1,9 +1,13 @@
 //! Acknowledged writes that were lost. They are reported only once replicas agree, because nothing is final until then.
 
+use std::error::Error;
+
 use netsplit_checkers::history::{Outcome, Request, Row};
 use netsplit_checkers::lost::{self, Count, Fate};
 use netsplit_scenarios::registry::judge;
-use netsplit_sim::run::Run;
+use netsplit_sim::describe::Replicas;
+use netsplit_sim::intervention::Intervention;
+use netsplit_sim::run::{Run, Status};
 
 use super::account::Account;
 use super::coverage::Coverage;
@@ -50,4 +54,14 @@ impl Losses {
         let told = |(row, fate): &(Row, Fate)| lost::sentence(account, &account.history, *row, *fate);
         self.lost.iter().map(told).collect()
     }
+}
+
+/// The replicas' values. One that is down has those that it would restart with.
+pub(crate) fn stored(run: &dyn Run) -> Result<Replicas, Box<dyn Error + Send + Sync>> {
+    let mut fork = run.fork();
+    for server in run.topology().servers().filter(|id| run.status(*id) == Status::Crashed) {
+        fork.intervene(Intervention::Restart(server))?;
+        fork.seek(fork.now())?;
+    }
+    Ok(fork.replicas())
 }

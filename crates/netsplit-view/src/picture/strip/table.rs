@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use netsplit_sim::describe::{Replicas, Window, shown_key};
 use netsplit_sim::id::{Link, NodeId};
-use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::{Run, Status};
 use netsplit_words::say;
 
 use crate::diagram::answers;
+use crate::history::losses::stored;
 use crate::sequence::ReplayError;
 use crate::stage::held_values::{HeldValues, ValueColours};
 use crate::stage::logs::{self, Authority, Entry, Logs};
@@ -176,14 +176,4 @@ impl Cell {
 fn is_candidate(run: &dyn Run, server: NodeId) -> bool {
     run.status(server) != Status::Crashed
         && run.roles(server).last().is_some_and(|(_, role)| run.facts().is_candidate(*role))
-}
-
-/// The replicas' values. One that is down has those that it would restart with.
-fn stored(run: &dyn Run) -> Result<Replicas, ReplayError> {
-    let mut fork = run.fork();
-    for server in run.topology().servers().filter(|id| run.status(*id) == Status::Crashed) {
-        fork.intervene(Intervention::Restart(server))?;
-        fork.seek(fork.now())?;
-    }
-    Ok(fork.replicas())
 }
