@@ -183,6 +183,15 @@ fn run(sequence: &str) -> Value {
     let report: Value = serde_json::from_str(&called.out)
         .unwrap_or_else(|error| panic!("{error}\n{sequence}\n{}", called.err));
     let all_hold = elements(&report["lines"]).all(|line| line["result"] == HOLDS);
-    assert_eq!(called.code, if all_hold { 0 } else { 3 }, "the exit code of:\n{sequence}");
+    // Small quorums allow stale reads. The program says this only if no property is violated.
+    let is_inconsistent = called.err.contains("the history is inconsistent");
+    let expected = if is_inconsistent {
+        1
+    } else if all_hold {
+        0
+    } else {
+        3
+    };
+    assert_eq!(called.code, expected, "the exit code of:\n{sequence}");
     report
 }

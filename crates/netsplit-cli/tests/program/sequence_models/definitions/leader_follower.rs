@@ -121,17 +121,19 @@ struct Fate {
 
 fn fate(is_synchronous: bool, random: &mut Random) -> Fate {
     let cluster = Cluster::random(is_synchronous, random);
-    let Run { text, report } = Run::new(&cluster.lines);
+    let (Run { text, report }, code) = Run::and_exit_code(&cluster.lines);
     let operations = Vec::from_iter(elements(&report["operations"]));
     let (writes, reads) = operations.split_at(cluster.writes);
     let is_answered = |operation: &Value| operation["outcome"] == "ok";
     assert!(reads.len() == writes.len() && reads.iter().all(|it| is_answered(it)), "the reads of:\n{text}");
     let missing = Vec::from_iter((0..reads.len()).filter(|&index| reads[index]["value"] != index + 1));
+    let acknowledged_but_missing = missing.iter().filter(|&&index| is_answered(writes[index])).count();
+    assert_eq!(code, i32::from(acknowledged_but_missing > 0), "the exit code of:\n{text}");
     Fate {
         text,
         acknowledged: writes.iter().filter(|it| is_answered(it)).count(),
         missing: missing.len(),
-        acknowledged_but_missing: missing.iter().filter(|&&index| is_answered(writes[index])).count(),
+        acknowledged_but_missing,
     }
 }
 

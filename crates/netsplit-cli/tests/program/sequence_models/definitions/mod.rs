@@ -26,7 +26,13 @@ impl Run {
         Self::with_exit_code(lines, 0)
     }
 
-    fn with_exit_code(lines: &[String], code: i32) -> Self {
+    fn with_exit_code(lines: &[String], expected: i32) -> Self {
+        let (run, code) = Self::and_exit_code(lines);
+        assert_eq!(code, expected, "the exit code of:\n{}", run.text);
+        run
+    }
+
+    fn and_exit_code(lines: &[String]) -> (Self, i32) {
         let text = lines.join("\n");
         let called = netsplit_reading(&["run", "-", "--json"], &text);
         let report: Value = serde_json::from_str(&called.out)
@@ -34,8 +40,7 @@ impl Run {
         if let Some(line) = elements(&report["lines"]).find(|line| line["result"] != "holds") {
             panic!("a line does not hold: {line}\n{text}");
         }
-        assert_eq!(called.code, code, "the exit code of:\n{text}");
-        Self { text, report }
+        (Self { text, report }, called.code)
     }
 
     /// The sentences of all lines, in order.
