@@ -64,17 +64,24 @@ async fn a_red_verdict_explains_itself_and_closing_returns_to_the_run() {
 async fn the_same_wall_makes_the_available_design_answer_wrongly_and_healing_takes_nothing_back() {
     tell("cap-lab-ap", async |story| {
         let (page, raised) = parted(story, "ap").await;
-        page.until("the verdict turns", "all('.outcome').some((card) => /Not consistent/.test(tidy(card.textContent)))").await;
+        page.until(
+            "the verdict turns",
+            "all('.outcome').some((card) => /Not consistent/.test(tidy(card.textContent)))",
+        )
+        .await;
         page.pause().await;
         for client in ["c1", "c2"] {
             let own = operations(&page).await.into_iter().filter(|told| {
-                told.starts_with(&format!("{client}'s")) && told.contains(", answered, ") && asked_at(told) > raised
+                told.starts_with(&format!("{client}'s"))
+                    && told.contains(", answered, ")
+                    && asked_at(told) > raised
             });
             assert!(own.count() > 0, "{client} is answered on its side of the wall");
         }
         let turned = verdict(&page).await;
         assert!(turned.starts_with("Linearizability violated: "), "{turned}");
-        page.until("what cannot be explained stands out", "document.querySelector('.history-op.is-stuck')").await;
+        page.until("what cannot be explained stands out", "document.querySelector('.history-op.is-stuck')")
+            .await;
         assert_replayed(story, &page, &turned).await;
 
         page.drag_wall_away().await;

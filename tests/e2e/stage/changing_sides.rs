@@ -25,7 +25,11 @@ async fn a_client_that_is_moved_across_a_wall_is_served_and_undo_and_links_agree
             page.until("c1 has changed sides", IS_ACROSS).await;
             page.keys(&["Alt+l"; 90]).await;
             let served = page.until_step(92).await;
-            page.until("c1 is served", "all('.is-done', grip('node:c1').parentNode).length > 0").await;
+            page.until(
+                "c1 is served",
+                "/^✓ Available .*served/.test(nameOf(all('.availability .outcome')[0]))",
+            )
+            .await;
             let link = page.copy_link().await;
             page.click("button(/^Undo the last change$/)").await;
             page.until("c1 is back behind the wall", &format!("walls().length === 1 && !{IS_ACROSS}")).await;

@@ -21,17 +21,12 @@ struct Case {
 
 const CP: Case = Case {
     lab: "register/lab-cp",
-    between: ["n1", "n3"],
-    sides: ["n1 n4 n5 c1", "n2 n3 c2"],
-    verdicts: ["✓ Consistent", "✗ Unavailable for c2"],
-};
-const AP: Case = Case { lab: "register/lab-ap", verdicts: ["✗ Not consistent", "✓ Available"], ..CP };
-const QUORUMS: Case = Case {
-    lab: "quorum-replication/lab-nrw",
     between: ["n3", "n1"],
     sides: ["n3 c1", "n1 n2 c2"],
     verdicts: ["✓ Consistent", "✗ Unavailable for c1"],
 };
+const AP: Case = Case { lab: "register/lab-ap", verdicts: ["✗ Not consistent", "✓ Available"], ..CP };
+const QUORUMS: Case = Case { lab: "quorum-replication/lab-nrw", ..CP };
 const RAFT: Case = Case {
     lab: "raft/lab",
     between: ["n4", "n1"],
