@@ -140,7 +140,7 @@ fn a_solution_that_stops_retrying_fails() {
     let timing = [3_000, 20_000, 3_500_000]
         .map(|limit| text.replace("if me == 1", &format!("if me == 1 && now < {limit}")));
     for text in timing.iter().chain([&counting]) {
-        assert_fails(&spread, text, "Finally all know");
+        assert_fails(&spread, text, "All know in the end");
     }
 }
 
@@ -154,7 +154,7 @@ fn without_walls_a_server_is_absent_for_long() {
     let text = spread.text_in(&solution);
     let graded = grade(&spread, text, 1);
     assert!(graded.has_passed, "{}", graded.reason);
-    assert_fails(&spread, &text.replace("if me == 1", "if me == 1 && now < 20000"), "Finally all know");
+    assert_fails(&spread, &text.replace("if me == 1", "if me == 1 && now < 20000"), "All know in the end");
 }
 
 #[test]

@@ -57,7 +57,12 @@ impl Property {
     /// The property that a function defines, if its name marks it as one.
     pub(crate) fn of(text: &str, function: &ScriptFnMetadata<'_>) -> Option<Self> {
         let expected = Expected::of(function.name).filter(|_| function.params.len() == 1)?;
-        let words = function.name.replace('_', " ");
+        // Before a noun, "finally" reads as relief: "Finally no starvation".
+        let words = match function.name.strip_prefix(FINALLY).filter(|rest| !rest.is_empty()) {
+            Some(rest) => [rest, " in the end"].concat(),
+            None => function.name.to_owned(),
+        };
+        let words = words.replace('_', " ");
         let title = words[..1].to_uppercase() + &words[1..];
         let meaning = comment_above(text, line_of(text, function.name));
         let meaning = if meaning.is_empty() { [&title, "."].concat() } else { meaning };

@@ -74,7 +74,7 @@ teacher.until("mutants are tried, and a type is suggested", tried).await;
         let is_story = String::from_utf8_lossy(&err).lines().all(|line| line.starts_with("  "));
         assert_eq!((marks.len(), is_story), (3, true), "{out}");
         assert!(marks[0].starts_with("✓ passes: Nothing found in 20 runs"), "{out}");
-        assert!(marks[1].starts_with("✗ fails: “Finally all awake” is violated"), "{out}");
+        assert!(marks[1].starts_with("✗ fails: “All awake in the end” is violated"), "{out}");
     })
     .await;
 }

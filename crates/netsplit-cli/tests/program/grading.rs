@@ -92,7 +92,10 @@ fn a_function_that_returns_no_stamp_is_named() {
 fn a_script_that_fails_only_under_faults_gets_a_link_to_the_failing_run() {
     let tells_once = link(&SOLUTION.replace("every(", "after("));
     let called = grade(&format!("{PAGE}{}", exercise(2_000).fragment()), &[&tells_once, "--seed", "1"]);
-    assert!(called.code == 3 && called.out.contains("✗ fails: “Finally all know” is violated"), "{called:?}");
+    assert!(
+        called.code == 3 && called.out.contains("✗ fails: “All know in the end” is violated"),
+        "{called:?}"
+    );
     let failing = called.out.lines().last().unwrap_or_default().trim();
     assert!(failing.starts_with(PAGE), "{failing}");
     assert_eq!(netsplit(&["run", failing]).code, 1);

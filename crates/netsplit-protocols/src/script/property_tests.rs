@@ -77,7 +77,7 @@ fn finally_waits_for_the_faults_to_end() {
 
     let mut once = lab(3, &BROADCAST.replace("every", "after"));
     once.wall(&[n(3)]).pass(ms(8_000)).heal().pass(ms(8_000));
-    assert_eq!(violations(&once), [(13_000, "Finally all know.".to_owned())]);
+    assert_eq!(violations(&once), [(13_000, "All know in the end.".to_owned())]);
 }
 
 #[test]
@@ -93,7 +93,7 @@ fn a_script_that_does_nothing_fails_liveness_even_in_a_short_run() {
 #[test]
 fn a_property_that_depends_on_the_time_is_evaluated_in_a_silent_run() {
     let mut lab = lab(1, "fn finally_early(nodes) { now < 300 }");
-    assert_eq!(violations(lab.pass(ms(7_000))), [(6_000, "Finally early.".to_owned())]);
+    assert_eq!(violations(lab.pass(ms(7_000))), [(6_000, "Early in the end.".to_owned())]);
 }
 
 #[test]
