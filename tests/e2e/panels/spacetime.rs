@@ -126,8 +126,11 @@ fn named(pattern: &str) -> String {
     format!("{pattern}.test(nameOf({PLOT}))")
 }
 
-/// Moves from the cursor to an earlier event with the keyboard, and selects it.
+/// Shows the heartbeats, moves from the cursor to the arrival of one with the keyboard, and selects it.
 async fn select_an_arrival(page: &Page) {
+    let without = page.look(&format!("nameOf({PLOT})")).await;
+    page.click("button(/Heartbeats$/)").await;
+    page.until("there are more messages", &format!("nameOf({PLOT}) !== {without}")).await;
     page.script(&format!("{PLOT}.focus();")).await;
     page.keys(&["ArrowLeft"; 8]).await;
     page.until("an event is told", &format!("tidy({PLOT}.querySelector('[aria-live]').textContent)")).await;

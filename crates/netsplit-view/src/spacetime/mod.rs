@@ -189,6 +189,11 @@ impl<'a> VisibleRun<'a> {
     }
 }
 
+/// Whether a run has heartbeats, and requests that they would bury. Without requests, heartbeats are the subject.
+pub fn can_hide_heartbeats(run: &dyn Run) -> bool {
+    !run.history().is_empty() && !run.facts().sequences().routine.is_empty()
+}
+
 /// Builds the diagram for a window of the run. `layout` and the record's `script` determine where on its link
 /// a message hits a wall.
 pub fn space_time(run: &dyn Run, view: &View, layout: &Layout, script: &[Entry]) -> SpaceTime {
@@ -202,7 +207,7 @@ pub fn space_time(run: &dyn Run, view: &View, layout: &Layout, script: &[Entry])
         (Vec::new(), Vec::new())
     } else {
         let (mut arrows, late) = arrows::arrows(shown, &scale, &order, &walls);
-        if !view.has_heartbeats && !run.history().is_empty() {
+        if !view.has_heartbeats && can_hide_heartbeats(run) {
             arrows.retain(|arrow| !arrow.is_heartbeat(run));
         }
         let dots = dots::dots(shown, &scale, &order, &late);

@@ -81,7 +81,7 @@ fn view(diagram: &Diagram, bounds: Bounds) -> View {
         window: diagram.window(bounds),
         spacing: diagram.spacing(),
         hidden: diagram.hidden.clone(),
-        has_heartbeats: true,
+        has_heartbeats: diagram.has_heartbeats,
         reach: Reach::Known,
         room: ROOM,
     }

@@ -1,6 +1,7 @@
 //! The diagram's tools: zoom, the scale of the horizontal axis, and whose knowledge is shown.
 
 use netsplit_sim::id::NodeId;
+use netsplit_view::spacetime;
 use netsplit_words::say;
 use web_sys::HtmlSelectElement;
 use yew::prelude::{Callback, Event, Html, MouseEvent, TargetCast, html};
@@ -27,8 +28,11 @@ pub fn tools(app: &AppHandle) -> Html {
                 { toggle(say!("Shorten gaps"), say!("Shrink intervals without events"), !diagram.even, does(DiagramChange::Fold(diagram.even))) }
                 { toggle(say!("By cause"), say!("Place events by the length of their longest chain of \
                                                  causes, not by time"), diagram.causal, does(DiagramChange::Causal(!diagram.causal))) }
-                { toggle(say!("Cone"), say!("Highlight what could have influenced the selection, and what \
-                                             it could influence"), !diagram.plain, does(DiagramChange::Cone(diagram.plain))) }
+                { toggle(say!("Influence"), say!("Highlight what could have influenced the selection, and what \
+                                                  it could influence"), !diagram.plain, does(DiagramChange::Cone(diagram.plain))) }
+                if spacetime::can_hide_heartbeats(model.session().run()) {
+                    { toggle(say!("Heartbeats"), say!("Also draw the heartbeats that arrive, and their answers"), diagram.has_heartbeats, does(DiagramChange::Heartbeats(!diagram.has_heartbeats))) }
+                }
                 { eyes(app, model.session().run().topology().everyone(), diagram.knows) }
                 <span class="spacetime-zoom">
                     { icon_button(Icon::ZoomOut, say!("Zoom out of the diagram"), does(DiagramChange::Zoom(now, 2.0))) }

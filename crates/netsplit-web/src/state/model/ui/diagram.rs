@@ -23,6 +23,8 @@ pub struct Diagram {
     pub hidden: BTreeSet<NodeId>,
     /// Whether the causal cone of the selection is hidden.
     pub plain: bool,
+    /// Whether heartbeats are drawn among the messages of requests.
+    pub has_heartbeats: bool,
     /// The participant whose knowledge is shown; everything else is then dimmed.
     pub knows: Option<NodeId>,
 }
@@ -55,6 +57,8 @@ pub enum DiagramChange {
     ShowAll,
     /// Whether a selected event shows its cone.
     Cone(bool),
+    /// Whether heartbeats are drawn.
+    Heartbeats(bool),
     /// Shows what a participant can know, or everything.
     Knows(Option<NodeId>),
 }
@@ -132,6 +136,7 @@ impl Diagram {
             }
             DiagramChange::ShowAll => self.hidden.clear(),
             DiagramChange::Cone(on) => self.plain = !on,
+            DiagramChange::Heartbeats(on) => self.has_heartbeats = on,
             DiagramChange::Knows(id) => self.knows = id,
         }
     }
