@@ -51,7 +51,7 @@ pub(crate) fn operation_in_a_cell(operation: &Operation) -> String {
     match operation.function {
         Function::Read => format!("?{}", shown_key(operation.key)),
         Function::Write | Function::Cas => short(shown_value(operation.value)),
-        Function::Add => short(format!("+{}", shown_number(operation.value))),
+        Function::Add => short(format!("+{}", shown_number(operation.value)).replacen("+-", "−", 1)),
         Function::Remove => short(format!("−{}", shown_number(operation.value))),
     }
 }

@@ -7,10 +7,10 @@ use netsplit_sim::describe::notation::Names;
 use netsplit_sim::describe::sequence_facts::{
     Clocks, FieldValue, OwnLine, ParameterKind, ScriptFacts, ScriptState, SequenceFacts, Trial,
 };
-use netsplit_sim::describe::state_facts::StateDetail;
-use netsplit_sim::describe::state_facts::{Bar, LaneMarks};
+use netsplit_sim::describe::shown_value;
+use netsplit_sim::describe::state_facts::{Bar, LaneMarks, OnlyValue, StateDetail};
 use netsplit_sim::extension::sequence::Sequence;
-use netsplit_sim::history::Operation;
+use netsplit_sim::history::{Operation, Value};
 use netsplit_sim::id::MessageId;
 use netsplit_sim::random::{Draw, Purpose, Stream};
 
@@ -314,6 +314,13 @@ fn without_brackets(value: &Data) -> String {
 /// In a sequence, the field that maps keys to the clients' values.
 pub(super) fn store(config: &Config) -> Option<&String> {
     config.sequence.as_ref().and(config.script.show()?.store.as_ref())
+}
+
+/// What a server has in that field, if the sequence has a single key.
+pub(super) fn only_value(config: &Config, state: &Data) -> Option<OnlyValue> {
+    let [key] = &config.sequence.as_ref()?.names.keys[..] else { return None };
+    let number = state.get(store(config)?)?.get(key)?.value().as_int().ok()?;
+    Some(OnlyValue { key: key.clone(), versions: vec![shown_value(Value::Number(number))] })
 }
 
 /// What the running servers have in that field.

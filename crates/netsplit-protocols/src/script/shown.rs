@@ -16,6 +16,7 @@ use netsplit_sim::transitions::Transitions;
 
 use super::about::{CLIENT, rules};
 use super::properties::NO_MISTAKE;
+use super::role::ScriptRole;
 use super::transitions::ScriptTransitions;
 use super::{Config, Machine, Message, Scripted, annotations, labels, sequences};
 use crate::kit::prelude::*;
@@ -142,14 +143,21 @@ impl Describe for Scripted {
         let badge = labels::badge(view, role.is_some(), chosen.map(|fields| &fields.inside[..]));
         let round = view.fields.iter().find(|field| field.name == ROUND && chosen.is_none());
         let progress = round.map(|field| format!("{ROUND} {}", field.value)).filter(|text| *text != badge);
+        let only_value = up.and_then(|machine| sequences::only_value(config, &machine.state));
+        // An arrow shows the field's server, which a sequence does not know by its number.
+        let is_arrow =
+            |name: &&String| config.sequence.is_some() && show.is_some_and(|it| it.arrows.contains(name));
+        let follows = role.is_some_and(|role| ScriptRole::named(role) == ScriptRole::Other);
         ServerFacts {
             progress,
             details: up.map(|machine| sequences::details(config, id, &machine.state)).unwrap_or_default(),
             marks: up.map(|machine| sequences::marks(config, &machine.state)).unwrap_or_default(),
             stage_badge: Some(badge),
-            beside: chosen.map(|fields| fields.beside.clone()),
+            beside: chosen.map(|it| it.beside.iter().filter(|name| !is_arrow(name)).cloned().collect()),
             is_in_trouble: show.zip(role).is_some_and(|(show, role)| show.trouble.contains(role)),
-            has_evident_role: role.is_none_or(|role| labels::is_vague(role)),
+            has_evident_role: role.is_none_or(|role| labels::is_vague(role))
+                || follows && only_value.is_some(),
+            only_value,
             ..ServerFacts::of_view(id, view)
         }
     }

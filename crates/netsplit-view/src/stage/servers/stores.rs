@@ -23,7 +23,7 @@ pub(in crate::stage) fn chosen(view: &NodeView, names: &[String], sizes: Sizes) 
             return list_row(list, letters);
         }
         let value = &view.fields.iter().find(|field| field.name == name)?.value;
-        let row = format!("{name}: {value}");
+        let row = format!("{}: {value}", name.replace('_', " "));
         (!EMPTY.contains(&value.as_str()) && row.chars().count() <= LONGEST_ROW).then_some(row)
     };
     let rows = Vec::from_iter(names.iter().filter_map(row));
@@ -95,7 +95,7 @@ pub(crate) const ROW_LETTER: f64 = 7.3;
 /// A list's name with as many of its last items as fit: `votes: 1 3 4`, `log: … 8 9`, or else with its length:
 /// `log (9)`. `None` if the list is empty or nothing fits.
 fn list_row(list: &LogPanel, letters: usize) -> Option<String> {
-    let name = list.list_name().filter(|_| list.last > 0)?;
+    let name = list.list_name().filter(|_| list.last > 0)?.replace('_', " ");
     let items: Vec<&str> = list.entries.iter().map(|item| item.title.as_str()).collect();
     // Without the brackets, `votes: 0` would read as a count.
     if let ([item], 1) = (&items[..], list.last)
