@@ -111,3 +111,18 @@ async fn settled_after(page: &Page, expression: &str) -> Moment {
         before = now;
     }
 }
+
+#[tokio::test]
+async fn the_clock_advances_and_is_never_blank() {
+    const WATCH: &str = "const [clock, seen] = [all('.time')[0], new Set()];
+        new MutationObserver(() => seen.add(clock.textContent.trim()).size > 4 && arguments[0]([...seen]))
+          .observe(clock, { subtree: true, childList: true, characterData: true });";
+    tell("time-clock", async |story| {
+        let page = story.open(SOMEWHERE).await;
+        page.until_step(120).await;
+        page.keys(&["Alt+k"]).await;
+        let seen = page.script_later(WATCH).await;
+        assert!(seen.as_array().expect("a list").iter().all(|text| text != ""), "{seen}");
+    })
+    .await;
+}

@@ -19,10 +19,8 @@ pub fn paint(document: &Document, model: &Model) {
 fn set_text(document: &Document, selector: &str, text: &str) {
     let Ok(Some(element)) = document.query_selector(selector) else { return };
     // A new text node would make the browser match every `:has` rule again.
-    match element.first_child() {
-        Some(node) if node.node_value().as_deref() == Some(text) => {}
-        Some(node) => node.set_node_value(Some(text)),
-        None => element.set_text_content(Some(text)),
+    if let Some(node) = element.first_child().filter(|node| node.node_value().as_deref() != Some(text)) {
+        node.set_node_value(Some(text));
     }
 }
 

@@ -150,9 +150,9 @@ fn steps(props: &TransportProps, has_steps: bool, between: Html) -> Html {
     }
 }
 
-/// [`paint`] fills it in.
+/// [`paint`] fills in its text node. One that was added later would count as a translator's, and be removed.
 fn clock() -> Html {
-    html! { <span class="time mono" role="timer" aria-live="off" aria-label={say!("Virtual time")} /> }
+    html! { <span class="time mono" role="timer" aria-live="off" aria-label={say!("Virtual time")}>{ " " }</span> }
 }
 
 fn reset(props: &TransportProps) -> Html {
