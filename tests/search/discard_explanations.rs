@@ -36,7 +36,6 @@ fn appended_behind_wall(path: &str, at_ms: u64, cuts_clients: bool) -> (Box<dyn 
     }
     let (_, write) = run.state_facts().server(leader, &run.node(leader)).operations.pop().unwrap();
     let invoked = run.history().iter().rfind(|row| row.operation == write).unwrap().invoked.step;
-    go_on(&mut *run);
     (run, Subject::Request(invoked))
 }
 
@@ -58,6 +57,7 @@ fn outcome(run: &dyn Run, subject: &Subject) -> Outcome {
 #[test]
 fn a_write_that_succeeds_on_a_retry_has_its_discarded_entry() {
     let (mut run, subject) = appended_behind_wall("raft/minority-leader", 990, false);
+    go_on(&mut *run);
     assert!(matches!(outcome(&*run, &subject), Outcome::Ok(_)));
     let before = checked("request before the heal", &*run, &subject);
     assert_tells(&before, &DISCARD[..3]);
@@ -70,9 +70,23 @@ fn a_write_that_succeeds_on_a_retry_has_its_discarded_entry() {
 #[test]
 fn a_write_whose_client_gave_up_before_the_heal_ends_with_the_discard() {
     let (mut run, subject) = appended_behind_wall("raft/lab", 1_200, true);
+    go_on(&mut *run);
     assert_eq!(outcome(&*run, &subject), Outcome::Info);
     let explanation = after_heal("request given up", &mut *run, &subject);
     assert_tells(&explanation, &DISCARD);
     let last = &explanation.sentences.last().unwrap().text;
     assert!(last.ends_with("discards it."), "{last}");
+}
+
+#[test]
+fn a_heal_during_the_election_is_told_before_its_result() {
+    let (mut run, subject) = appended_behind_wall("raft/lab", 1_200, true);
+    let is_candidate = |run: &dyn Run, id| run.facts().is_candidate(run.node(id).role);
+    while !run.topology().servers().any(|id| is_candidate(&*run, id)) {
+        run.step_forward().unwrap();
+    }
+    let explanation = after_heal("request healed early", &mut *run, &subject);
+    let text = String::from_iter(explanation.sentences.iter().map(|it| it.text.as_str()));
+    let places = ["The wall is removed", "becomes leader"].map(|words| text.find(words).expect(&text));
+    assert!(places.is_sorted(), "{text}");
 }

@@ -1,6 +1,7 @@
 //! A log entry that was never committed: how far it came, and what replaced it.
 
 use std::collections::BTreeSet;
+use std::ops::Range;
 
 use netsplit_sim::history::OpRow;
 use netsplit_sim::id::Step;
@@ -50,7 +51,7 @@ impl Case {
         self.tell_copies(&value, copies, &mut asking, &mut round);
         let mut scenes = Vec::from_iter([Some(asking), round].into_iter().flatten());
         let elected = self.leads_since(server, answered).filter(|it| *it >= self.tape.first());
-        scenes.extend(elected.map(|it| self.new_leader(it)));
+        scenes.extend(elected.map(|it| self.new_leader(write, it)));
         retry.sentences.extend(
             resent.map(|_| say!("{client} sends {value} again, to {server}.", client, value, server)),
         );
@@ -88,16 +89,30 @@ impl Case {
     }
 
     /// The election of the leader whose message has replaced an entry.
-    pub(super) fn replacing_leader(&self, copy: ValueCopy) -> Option<Scene> {
+    pub(super) fn replacing_leader(&self, write: &OpRow, copy: ValueCopy) -> Option<Scene> {
+        Some(self.new_leader(write, self.replacing_election(copy)?))
+    }
+
+    fn replacing_election(&self, copy: ValueCopy) -> Option<Step> {
         let message = &self.tape.messages[self.tape.event(copy.destroyed?).handles?];
-        let elected = self.leads_since(message.from(), message.sent).filter(|it| *it >= self.tape.first())?;
-        Some(self.new_leader(elected))
+        self.leads_since(message.from(), message.sent).filter(|it| *it >= self.tape.first())
+    }
+
+    /// What is said of the last heal among these steps.
+    fn heal(&self, steps: Range<Step>) -> Vec<String> {
+        let heals = self.interventions(|what| matches!(what, Intervention::RemoveWall(_)));
+        heals
+            .into_iter()
+            .rfind(|heal| steps.contains(&heal.at))
+            .map(|heal| heal.sentences)
+            .unwrap_or_default()
     }
 
     /// An election without the silence that has led to it, which the failed round shows.
-    fn new_leader(&self, elected: Step) -> Scene {
+    fn new_leader(&self, write: &OpRow, elected: Step) -> Scene {
         let mut scene = Scene::at(elected);
         self.prove(&mut scene, elected, Reach::DECISION);
+        scene.sentences.extend(self.heal(write.invoked.step..elected));
         scene.sentences.extend(self.noted(elected).or_else(|| self.new_role(elected)));
         scene
     }
@@ -106,9 +121,9 @@ impl Case {
     pub(super) fn discard(&self, write: &OpRow, copy: ValueCopy) -> Option<(String, Scene)> {
         let (server, step, value) = (copy.server, copy.destroyed?, self.value(write));
         let mut end = self.destruction(server, step, &value);
-        let mut heals = self.interventions(|what| matches!(what, Intervention::RemoveWall(_)));
-        heals.retain(|heal| (write.invoked.step..step).contains(&heal.at));
-        end.sentences.splice(..0, heals.pop().into_iter().flat_map(|heal| heal.sentences));
+        // A heal that precedes the election is told with it.
+        let since = self.replacing_election(copy).into_iter().fold(write.invoked.step, Step::max);
+        end.sentences.splice(..0, self.heal(since..step));
         end.sentences.pop();
         if self.leads_since(server, copy.stored).is_some() && self.leads_since(server, step).is_none() {
             end.say(say!("{server} is no longer the leader.", server));

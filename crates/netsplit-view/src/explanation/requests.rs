@@ -287,7 +287,7 @@ impl Case {
             discarded.and_then(|first| Some((*first, self.discard(row, *first)?)))
         {
             title = why;
-            scenes.extend(self.replacing_leader(first).into_iter().chain([discard]));
+            scenes.extend(self.replacing_leader(row, first).into_iter().chain([discard]));
         }
         Ok(Outline { title, scenes, is_partial, ..Outline::default() })
     }
