@@ -25,6 +25,7 @@ netsplit.opening?.then(({ picture, start }) => {
   // The frames are in English.
   const frames = netsplit.wordsFile() ? [] : [...shell.querySelectorAll('template')];
   const frame = frames.find((it) => start && it.dataset.frame?.split(' ').includes(start))?.content;
+  const pointer = () => (matchMedia('(pointer: coarse)').matches ? 'coarse' : 'fine');
   /** @type {<T extends [number, ...unknown[]]>(entries: T[], size: number) => T} */
   const band = (entries, size) => entries.reduce((found, entry) => (entry[0] <= size ? entry : found));
 
@@ -34,8 +35,7 @@ netsplit.opening?.then(({ picture, start }) => {
     const scale = Math.max(1, Math.floor(fitting * 20) / 20);
     /** @param {typeof kind} of */
     function boxOf(of) {
-      const columns = matchMedia('(pointer: coarse)').matches ? of.coarse : of.fine;
-      const [, ...distances] = band(band(columns, clientWidth / scale)[1], clientHeight / scale);
+      const [, ...distances] = band(band(of[pointer()], clientWidth / scale)[1], clientHeight / scale);
       const [left, top, right, bottom] = distances.map((distance) => distance * scale);
       return { left, top, width: clientWidth - left - right, height: clientHeight - top - bottom };
     }
@@ -72,6 +72,8 @@ netsplit.opening?.then(({ picture, start }) => {
     };
     for (const [name, value] of Object.entries(numbers)) shell.style.setProperty(name, String(value));
     picture.replaceChildren(...[drawing, logs].flatMap((part) => (part ? [part.cloneNode(true)] : [])));
+    const invitation = frame?.querySelector(`[data-pointer="${pointer()}"]`)?.textContent;
+    shell.querySelector('.shell-invitation')?.replaceChildren(invitation ?? '');
     shell.classList.add('has-frame');
     shell.classList.toggle('is-narrow', whole.width / scale < 560);
   }

@@ -103,6 +103,7 @@ parts! {
         header_menu: fn(&AppHandle, &Model) -> Html = crate::shell::menu::menu,
         tray: fn(&AppHandle, &Model, &Layout) -> Html = crate::shell::tray::tray,
         text_view: fn(&Model) -> Html = text_view::text_view,
+        ending: fn(&Model, Side, &mut Heal) -> Option<Ending> = stage::lab_note::lab_ending,
         log: Panel = panel::log::log,
         events: Panel = panel::events::events,
         inspector: Panel = panel::inspector::inspector,
@@ -115,7 +116,6 @@ parts! {
     LAB: LabPart = lab in verdicts {
         control: fn(&AppHandle) -> Html = stage::lab_control::lab_control,
         sentence: fn(&Model, Side) -> Option<Sentence> = stage::lab_note::lab_sentence,
-        ending: fn(&Model, Side, &mut Heal) -> Option<Ending> = stage::lab_note::lab_ending,
         place_wall: fn(&AppHandle) = stage::lab_note::place_wall,
     }
 

@@ -140,7 +140,7 @@ fn reconciliation(run: &dyn Run) -> Option<String> {
     let values = Vec::from_iter(held.iter().map(|number| shown(Value::Number(*number))));
     if values.len() > 1 {
         return Some(say!(
-            "The replicas agree again: they keep {values} as siblings.",
+            "The replicas agree again: {values} were written concurrently, so they keep each.",
             values = format::joined(&values)
         ));
     }
@@ -164,6 +164,16 @@ fn reconciliation(run: &dyn Run) -> Option<String> {
                 client = lost.client,
                 lost = shown(lost.operation.value)
             ),
+            // Otherwise the value would seem to go back in time.
+            None if !is_acknowledged(&winner)
+                && writes().any(|row| is_acknowledged(&row) && row.invoked.step > winner.invoked.step) =>
+            {
+                say!(
+                    "The replicas agree again: {client}'s unfinished write of {value} has taken effect late.",
+                    client = winner.client,
+                    value
+                )
+            }
             None => say!("The replicas agree again: all have caught up with {value}.", value),
         },
     )

@@ -50,6 +50,12 @@ impl Narrator {
         };
         self.shown.as_ref().map(|shown| shown.headline.clone())
     }
+
+    /// Whether the latest headline is a turning point that has come up at the cursor.
+    pub fn has_news(&self, run: &dyn Run) -> bool {
+        let is_new = |shown: &Shown| shown.since == (run.step(), run.now());
+        self.shown.as_ref().is_some_and(|shown| shown.importance == Importance::TurningPoint && is_new(shown))
+    }
 }
 
 impl Shown {

@@ -15,6 +15,7 @@ use netsplit_view::stage::scene::Scene;
 use netsplit_view::stage::words_place::Area;
 use netsplit_view::svg::path_data::num;
 
+use crate::stage::sentence::invitation_to;
 use crate::state::session::{Place, Session, end_of_micro};
 use crate::widgets::tone;
 
@@ -101,7 +102,12 @@ fn template(item: &GalleryItem) -> String {
     let opening = Place::At(end_of_micro(session.scenario().opens));
     session.run_towards(opening, u32::MAX).expect("it gets there");
     let frames = STAGES.map(|stage| frame(&session, stage)).join("\n");
-    format!("<template data-frame=\"{0} {0}@{1}\">\n{frames}\n</template>\n", item.path, item.revision)
+    let invitation = |(pointer, is_coarse)| {
+        format!(r#"<p data-pointer="{pointer}">{}</p>"#, invitation_to(session.scenario(), is_coarse))
+    };
+    let invitations = [("fine", false), ("coarse", true)].map(invitation).join("\n");
+    let (path, revision) = (item.path, item.revision);
+    format!("<template data-frame=\"{path} {path}@{revision}\">\n{invitations}\n{frames}\n</template>\n")
 }
 
 #[test]

@@ -3,6 +3,8 @@
 //! A lab explains its situation, a story tells its moments, and any other scenario begins with its summary. Single
 //! events are narrated once these have nothing to say, and whenever the reader pauses or steps.
 
+use netsplit_scenarios::document::Scenario;
+use netsplit_scenarios::gallery::labs;
 use netsplit_sim::id::Step;
 use netsplit_sim::time::SimDuration;
 use netsplit_view::text::election;
@@ -12,7 +14,7 @@ use netsplit_view::text::sentence::Headline;
 use netsplit_words::say;
 
 use crate::browser::language;
-use crate::parts::LAB;
+use crate::parts::{CONTROLS, LAB};
 use crate::state::model::Model;
 use crate::state::session::end_of_micro;
 use crate::state::stage_contract::Side;
@@ -130,16 +132,18 @@ impl SentenceChooser {
         if has_acted {
             self.heal = Heal::default();
         }
-        (LAB.get().ok()?.ending)(model, side, &mut self.heal).map(Sentence::Ending)
+        (CONTROLS.get().ok()?.ending)(model, side, &mut self.heal).map(Sentence::Ending)
     }
 
     fn current(&mut self, model: &Model, side: Side, has_played_on: bool) -> Sentence {
         // Asked in any case, so that it knows which events are new.
-        let event =
-            self.narrator.headline(model.sides().side(side).run(), has_played_on.then_some(SimDuration(0)));
+        let run = model.sides().side(side).run();
+        let event = self.narrator.headline(run, has_played_on.then_some(SimDuration(0)));
+        // Under load, one request among hundreds says nothing about the subject.
+        let is_trivial = !run.extension().load.is_empty() && !self.narrator.has_news(run);
         let of_lab = || LAB.get().ok().and_then(|lab| (lab.sentence)(model, side));
         own_run(model)
-            .or_else(|| summary(model))
+            .or_else(|| summary(model, is_trivial))
             .or_else(|| election(model, side))
             .or_else(of_lab)
             .or_else(|| invitation(model))
@@ -161,23 +165,32 @@ fn election(model: &Model, side: Side) -> Option<Sentence> {
 
 fn invitation(model: &Model) -> Option<Sentence> {
     model.lab().filter(|_| model.offers_tools() && is_watched(model))?;
-    let text = match (model.session().run().applied(), model.ui().viewport.is_coarse) {
-        (0, true) => {
-            say!("These servers store the same data. Tap or drag the wall: who still gets an answer?")
-        }
-        (0, false) => {
-            say!("These servers store the same data. Drag the wall between them: who still gets an answer?")
-        }
-        _ => return None,
-    };
-    Some(Sentence::Situation(text.to_owned()))
+    let session = model.session();
+    let text = invitation_to(session.scenario(), model.ui().viewport.is_coarse);
+    (session.run().applied() == 0).then_some(Sentence::Situation(text))
 }
 
-fn summary(model: &Model) -> Option<Sentence> {
+/// What a lab is, and what to do in it.
+pub(crate) fn invitation_to(lab: &Scenario, is_coarse: bool) -> String {
+    let subject = if labs::shows_overlap(lab) {
+        say!("A write needs W of N servers, a read R.")
+    } else {
+        say!("These servers store the same data.")
+    };
+    let task = if is_coarse {
+        say!("Tap or drag the wall: who still gets an answer?")
+    } else {
+        say!("Drag the wall between them: who still gets an answer?")
+    };
+    [subject, task].join(" ")
+}
+
+/// It stays until it is read, and beyond that if only a trivial event would follow.
+fn summary(model: &Model, is_trivial: bool) -> Option<Sentence> {
     let text = model.ui().summary.as_ref().filter(|_| is_watched(model) && !model.sides().can_undo())?;
     // It follows the moments, since it also says what to try.
     let time = model.story().map_or(0.0, |story| story.length_ms()) + text.len() as f64 * LETTER_MS;
-    (model.playback().played_ms() < time).then(|| Sentence::Summary(text.clone()))
+    (is_trivial || model.playback().played_ms() < time).then(|| Sentence::Summary(text.clone()))
 }
 
 fn moment(model: &Model) -> Option<Sentence> {

@@ -112,6 +112,22 @@ fn healing_tells_what_has_won_and_only_ap_loses_a_write() {
 }
 
 #[test]
+fn an_older_value_that_wins_after_a_heal_is_called_an_unfinished_write() {
+    let endings = Vec::from_iter((0..300).step_by(7).filter_map(|millis| {
+        let mut model = open("#scenario=register/lab-cp");
+        play(&mut model, millis);
+        let wall = better_wall(model.session().run(), model.session().layout()).unwrap();
+        model.update(Msg::Intervene { what: Intervention::SetWall(WallId(1), wall.cuts), sketch: None });
+        play(&mut model, 530);
+        model.update(Msg::Intervene { what: Intervention::RemoveWall(WallId(1)), sketch: None });
+        play(&mut model, 290);
+        Some(Heal::default().ending(model.session().run())?.text)
+    }));
+    let late = endings.iter().filter(|text| text.contains("unfinished write")).count();
+    assert!((1..endings.len() / 2).contains(&late), "{endings:?}");
+}
+
+#[test]
 fn a_client_shows_only_its_latest_request() {
     let mut model = divided("register/lab-ap", 0);
     let mut stale = 0;

@@ -190,3 +190,11 @@ fn a_message_that_was_dropped_is_no_longer_selected() {
     model.update(Msg::Intervene { what: Intervention::Drop(flights[0].id), sketch: None });
     assert_eq!(model.ui().selection, None);
 }
+
+#[test]
+fn under_load_only_a_turning_point_interrupts_the_summary() {
+    let mut reader = Reader::new("", "#scenario=services/shop");
+    let seen = reader.watch(40.0);
+    assert_eq!(seen.len(), 1, "{seen:?}");
+    assert!(matches!(reader.sentence(), Sentence::Summary(_)));
+}

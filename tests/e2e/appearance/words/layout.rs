@@ -95,16 +95,18 @@ async fn the_first_screen_has_few_controls_and_words_and_metrics_and_answers_sha
     tell("layout-controls", async |story| {
         let page = story.fresh().await;
         page.resize(1366, 650).await;
-        page.go("").await;
+        for lab in ["?1#scenario=quorum-replication/lab-nrw", "?2#scenario=register/lab-cp", ""] {
+        page.go(lab).await;
         page.until("both verdicts and the lab are there", "all('.outcome').length > 1 && all('.lab')[0]")
             .await;
         let seen = ".filter((it) => it.checkVisibility({ opacityProperty: true, visibilityProperty: true }) && !it.closest('.unseen'))";
         let controls = format!("all('button, a[href], input, select, [role=slider]'){seen}.map(nameOf)");
         let controls = texts(&page.look(&controls).await);
-        assert!(controls.len() <= 14, "{controls:?}");
+        assert!(controls.len() <= 14, "{lab}: {controls:?}");
         let own_words = "[...it.childNodes].flatMap((node) => node.data?.match(/\\S*\\p{L}\\S*/gu) ?? [])";
         let words = texts(&page.look(&format!("all('.app :not(title)'){seen}.flatMap((it) => {own_words})")).await);
-        assert!(words.len() <= 90, "{words:?}");
+        assert!(words.len() <= 90, "{lab}: {words:?}");
+}
         page.click("button(/^Pause$/)").await;
         page.open_panel("metrics").await;
         for (view, content) in [("Answers", ".answers"), ("Charts", ".metrics")] {
