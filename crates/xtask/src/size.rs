@@ -18,17 +18,17 @@ use crate::{manual, one_file};
 /// first beat, and any other link its cluster. Each budget is up to a tenth above the size at the time it was set, so
 /// that a broken split boundary is noticed.
 const WAYS_IN: [(&str, &[&str], usize); 11] = [
-    ("CAP lab", &["register", "verdicts"], 920_000),
-    ("quorum lab", &["quorums", "verdicts"], 946_000),
-    ("start page or Raft lab", &["raft", "verdicts"], 968_000),
-    ("other Raft link", &["raft"], 766_000),
+    ("CAP lab", &["register", "verdicts"], 915_000),
+    ("quorum lab", &["quorums", "verdicts"], 940_000),
+    ("start page or Raft lab", &["raft", "verdicts"], 962_000),
+    ("other Raft link", &["raft"], 760_000),
     ("sequence on Raft", &["raft", "sequences"], 995_000),
     ("sequence on Raft, with its diagram", &["raft", "sequences", "diagram"], 1_049_000),
     ("lesson on Raft", &["lessons", "raft"], 1_042_000),
     ("link to a script", &["script"], 1_083_000),
     ("link to a service map", &["services"], 1_006_000),
     ("link to another protocol", &["protocols"], 776_000),
-    ("Raft embed, until it is ready for calls", &["raft", "controls"], 1_085_000),
+    ("Raft embed, until it is ready for calls", &["raft", "controls"], 1_088_000),
 ];
 /// Each module costs a request, an instantiation and a start of wasm-opt.
 const MOST_MODULES: usize = 95;
