@@ -13,7 +13,8 @@ use super::explanations::{assert_tells, checked, of_gallery};
 
 #[test]
 fn a_wrong_solution_is_explained_by_its_deciding_event() {
-    let cases: [(&str, &[&str]); 6] = [
+    let cases: [(&str, &[&str]); 7] = [
+        ("broadcast-budget--two-relays", &["does not finish sending", "crashes while sending"]),
         ("two-phase-commit--restarted-no-voter-is-silent", &["n3 sends nothing after that", "n3: crashed"]),
         ("exactly-once--numbers-wrap", &["sends the same content again", "The old “data” reaches n2"]),
         ("exactly-once--backoff-without-cap", &["for longer each time"]),

@@ -355,7 +355,7 @@ impl Case {
             let fate = match flight.end {
                 End::Stopped(Hindrance::Wall, _) => Fate::Cut,
                 End::Stopped(Hindrance::Crash | Hindrance::Overload, _) => Fate::Missed,
-                End::Stopped(Hindrance::Loss, _) => Fate::Withheld,
+                End::Stopped(Hindrance::Loss | Hindrance::Unsent, _) => Fate::Withheld,
                 End::Stopped(Hindrance::Pause | Hindrance::Queue | Hindrance::Delay, _) | End::Handled(_) => {
                     Fate::InFlight
                 }

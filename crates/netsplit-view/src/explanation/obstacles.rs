@@ -232,6 +232,7 @@ fn hindered(hindrance: Hindrance, what: &str, from: NodeId, receivers: &[NodeId]
                 from
             )
         }
+        Hindrance::Unsent => say!("{from} does not finish sending {what} to {to}.", from, what, to),
         Hindrance::Loss => say!("The network loses {what} on its way from {from} to {to}.", what, from, to),
         Hindrance::Overload => say!("A full queue at {to} drops {what} from {from}.", to, what, from),
         Hindrance::Pause => {

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::ops::{Range, RangeInclusive};
 
+use netsplit_scenarios::faults::crash_while_sending::scheduled_faults;
 use netsplit_sim::event::{Arrival, EventKind, Fate, Loss, Sent};
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::{Link, MessageId, NodeId, Step};
@@ -68,6 +69,8 @@ pub(super) enum End {
 pub(super) enum Hindrance {
     Wall,
     Crash,
+    /// Its sender has crashed while sending it.
+    Unsent,
     Loss,
     Overload,
     Pause,
@@ -140,15 +143,21 @@ impl Tape {
         }
         self.events.push(happening);
         for sent in run.sent(step).iter().chain(run.changed(step)) {
-            self.follow(sent, step);
+            self.follow(run, sent, step);
         }
         self.notes.extend(run.notes(step).iter().map(|note| (step, *note)));
     }
 
-    fn follow(&mut self, sent: &Sent, step: Step) {
+    fn follow(&mut self, run: &dyn Run, sent: &Sent, step: Step) {
+        let is_part_of_crash = || {
+            let Some(EventKind::Intervene { index, .. }) = self.event(step).kind else { return false };
+            scheduled_faults(run.script())
+                .any(|fault| (fault.start + 1..fault.end).contains(&(index as usize)))
+        };
         let hindrance = match sent.fate {
             Fate::Deliver => Hindrance::Delay,
             Fate::Held | Fate::Lost(Loss::Cut) => Hindrance::Wall,
+            Fate::Lost(Loss::Dropped) if is_part_of_crash() => Hindrance::Unsent,
             Fate::Lost(Loss::Random | Loss::Dropped) => Hindrance::Loss,
         };
         let end = End::Stopped(hindrance, step);
