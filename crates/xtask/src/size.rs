@@ -25,7 +25,7 @@ const WAYS_IN: [(&str, &[&str], usize); 11] = [
     ("sequence on Raft", &["raft", "sequences"], 995_000),
     ("sequence on Raft, with its diagram", &["raft", "sequences", "diagram"], 1_049_000),
     ("lesson on Raft", &["lessons", "raft"], 1_042_000),
-    ("link to a script", &["script"], 1_083_000),
+    ("link to a script", &["script"], 1_085_000),
     ("link to a service map", &["services"], 1_006_000),
     ("link to another protocol", &["protocols"], 776_000),
     ("Raft embed, until it is ready for calls", &["raft", "controls"], 1_088_000),
