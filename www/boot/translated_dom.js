@@ -137,7 +137,10 @@
   Object.defineProperty(Node.prototype, 'nodeValue', {
     /** @this {Node} @param {string | null} text */
     set(text) {
-      editOriginal(() => originalParent.get(this) ?? this.parentNode, () => nodeValue.set?.call(this, text));
+      // The clock looks its text up each time, and may find the <font> that stands in for it.
+      const holder = this.nodeName === 'FONT' ? this.parentNode : null;
+      const edit = () => nodeValue.set?.call(holder?.firstChild ?? this, text);
+      editOriginal(() => originalParent.get(this) ?? this.parentNode, edit);
     },
   });
 
