@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::Kind;
 use crate::json::{duration, optional_duration};
 
-/// An arrow of a map. Only the [settings](crate::Kind::call_settings) of its caller's kind may differ from their
+/// An arrow of a map. Only the settings that its caller's kind has for calls may differ from their
 /// defaults. Budgets, breakers and pools belong to each instance of the caller.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Call {

@@ -92,7 +92,7 @@ pub struct Entry {
     pub operation: Option<Operation>,
     /// Whether it will be discarded, because another entry is final in its place. Its server need not know that.
     pub is_doomed: bool,
-    /// Whether it is [typed](is_typed), so that its label is its epoch.
+    /// Whether it is in one of a sequence's typed logs, so that its label is its epoch.
     pub is_typed: bool,
 }
 

@@ -82,8 +82,7 @@ impl Class {
         }
     }
 
-    /// Adds files. A lesson or an exercise is the teacher's if it comes alone, or [fits the
-    /// class](TeachersCopy::belongs_to).
+    /// Adds files. A lesson or an exercise is the teacher's if it comes alone, or is the version that the class had.
     pub fn add(&mut self, files: &[ReadFile]) {
         if let [ReadFile { name, text: Ok(text) }] = files
             && let Some(copy) = TeachersCopy::read(text, name)
