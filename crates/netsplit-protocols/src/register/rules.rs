@@ -28,9 +28,9 @@ rules! {
     fault REFUSE_TOO_FEW:
         "{node} has heard from only {n} of the replicas, needs {n}, and refuses {node}'s request: nothing was stored.";
     fault CANNOT_TELL:
-        "{node} knows of only {n} replicas that store the value, needs {n}, and tells {node} that the outcome is unknown.";
+        "{node} has acknowledgements from only {n} of the replicas, needs {n}, and tells {node} that the outcome is unknown.";
     fault CALL_IT_FAILED:
-        "{node} knows of only {n} replicas that store the value, needs {n}, and tells {node} that the request failed.";
+        "{node} has acknowledgements from only {n} of the replicas, needs {n}, and tells {node} that the request failed.";
     notable REFUSE_UNSUPPORTED: "{node} refuses {node}'s request: {key} does not support this operation.";
     notable REFUSE_CAS ("Herlihy 1991"):
         "{node} refuses {node}'s request: a compare-and-set on {key} needs consensus, which no register can provide.";
