@@ -159,9 +159,10 @@ async fn two_tabs_share_their_work_and_a_failed_commit_is_made_up_for() {
         launch(&page).await;
         predict(&page, "One").await;
         page.look("top.platform.connection = 'expired'").await;
-        meet_first_goal(&page).await;
         answer(&page, "Mine.").await;
+        // The warning moves the buttons below it, so none is pressed while it may appear.
         until_warned(&page, "has not reached the course").await;
+        meet_first_goal(&page).await;
         page.picture("scorm-delayed").await;
         assert_eq!(close(&page).await, "none incomplete");
 

@@ -44,12 +44,7 @@ pub(super) async fn predict(page: &Page, choice: &str) {
 }
 
 pub(super) async fn meet_first_goal(page: &Page) {
-    // A warning that appears above the hint moves it from under the pointer, and a student would click again.
-    for _ in 0..2 {
-        if page.look("all('.goal details[open]').length").await == 0 {
-            press(page, "all('.goal summary')[0]").await;
-        }
-    }
+    press(page, "all('.goal summary')[0]").await;
     press(page, "button(/^Crash the leader$/)").await;
     press(page, "button(/^Continue$/)").await;
     page.until("it is met", "all('.goal.met').length").await;
