@@ -54,6 +54,16 @@ class Browser {
   }
 
   /**
+   * Loads the platform's page, which reads the stored values. The function that is returned starts its package.
+   * @param {string} student
+   */
+  async load(student) {
+    await this.wait(1);
+    const [api, loadedAt] = [this.platform.launch(student), this.now];
+    return () => this.start(api, loadedAt);
+  }
+
+  /**
    * @param {object} api
    * @param {number} loadedAt
    */
@@ -125,6 +135,8 @@ class Tab {
   /** The code of the warning that the page shows. @type {string | undefined} */
   warning;
   hasWarned = false;
+  /** The start page's advice to open the activity again. */
+  advice = { hidden: true };
   /** @type {{ onmessage?: (message: object) => void }[]} */
   channels = [];
   /** @type {[string, (event: object) => void][]} */
@@ -142,9 +154,9 @@ class Tab {
     this.#browser = browser;
     /** @type {(type: string, listener: (event: object) => void) => void} */
     const addEventListener = (type, listener) => this.#listeners.push([type, listener]);
-    const frame = { dataset: { task: 'task', kind: 'lesson', page: 'page' }, contentWindow: this.#page };
+    const frame = { src: '', dataset: { task: 'task', kind: 'lesson', page: 'page' }, contentWindow: this.#page };
     /** @type {Record<string, object>} */
-    const elements = { iframe: frame, ...this.#dialog() };
+    const elements = { iframe: frame, '#reopen': this.advice, ...this.#dialog() };
     this.document = { hidden: false, addEventListener, querySelector: (/** @type {string} */ selector) => elements[selector] };
     const context = vm.createContext({
       ...this.#clock(),
@@ -159,7 +171,7 @@ class Tab {
       crypto: webcrypto,
     });
     SCRIPTS.forEach((script) => script.runInContext(context));
-    this.#post({ subject: 'SPLICE.getState' });
+    if (frame.src) this.#post({ subject: 'SPLICE.getState' });
   }
 
   #dialog() {

@@ -391,6 +391,129 @@ test('random visits on two devices lose no work, and never lower the score', asy
   }
 });
 
+/** A laptop and a phone on which nothing is open yet. Their clocks agree. */
+function twoBrowsers() {
+  const { platform, browser: laptop, result } = setUp();
+  const phone = new Browser(platform);
+  const wait = async (milliseconds = 2000) => {
+    for (const browser of [laptop, phone]) await browser.wait(milliseconds);
+  };
+  /** @type {(browser: InstanceType<typeof Browser>, change?: Record<string, string>) => Promise<Record<string, string>>} */
+  const visit = async (browser, change) => {
+    const tab = await browser.open('ada');
+    if (change) await tab.do(change);
+    await wait().then(() => browser.close(tab));
+    await wait();
+    return tab.work;
+  };
+  return { platform, laptop, phone, wait, visit, result };
+}
+
+for (const first of /** @type {const} */ (['laptop', 'phone', 'neither'])) {
+  test(`an answer that is saved while another device is loading returns, if ${first} was open before`, async () => {
+    const { platform, laptop, phone, wait, visit, result } = twoBrowsers();
+    const earlier = first === 'laptop' && (await laptop.open('ada'));
+    let tab = await phone.open('ada');
+    await tab.do({ why: 'Old.' }).then(() => wait());
+    if (earlier) await laptop.close(earlier);
+    if (first === 'neither') await phone.close(tab);
+    const start = await laptop.load('ada');
+    if (first === 'neither') tab = await phone.open('ada');
+    await tab.do({ why: 'New.', goal1: 'met' }).then(() => wait());
+    await phone.close(tab);
+    const late = await start();
+    await late.do({ how: 'Laptop.' }).then(() => wait());
+    await laptop.close(late);
+
+    const all = { why: 'New.', how: 'Laptop.', goal1: 'met' };
+    assert.deepEqual([await visit(phone), await visit(laptop)], [all, all]);
+    assert.deepEqual(result(), { score: '33.33', status: 'incomplete', work: all });
+    assert.equal(platform.latest('ada')['cmi.interactions.3.student_response'], 'New.');
+  });
+}
+
+test('two devices that begin at once share the attempt, and a new one on either starts empty on both', async () => {
+  const { laptop, phone, wait, visit } = twoBrowsers();
+  const start = await laptop.load('ada');
+  await visit(phone, { why: 'Phone.' });
+  const late = await start();
+  await late.do({ how: 'Laptop.' }).then(() => wait()).then(() => laptop.close(late));
+  assert.deepEqual(await visit(phone), { why: 'Phone.', how: 'Laptop.' });
+  await laptop.close(await laptop.open('ada', 'new attempt'));
+  assert.deepEqual(await visit(phone), {});
+});
+
+test('a lease that is released while another device is loading stays released', async () => {
+  const { laptop, phone, wait, visit, result } = twoBrowsers();
+  const first = await laptop.open('ada');
+  const start = await phone.load('ada');
+  await first.do({ why: 'Mine.' }).then(() => wait());
+  await laptop.close(first);
+  const late = await start();
+  await late.do({ goal1: 'met' }).then(() => wait());
+  await phone.close(late).then(() => visit(phone));
+  assert.deepEqual(result(), { score: '33.33', status: 'incomplete', work: { why: 'Mine.', goal1: 'met' } });
+});
+
+test('a device that goes on after another has sent old values leaves no mixture of both', async () => {
+  const { platform, laptop, phone, wait, visit } = twoBrowsers();
+  const [first, second] = [await laptop.open('ada'), await phone.open('ada')];
+  await second.do({ how: 'Old. '.repeat(100), why: 'One.' }).then(() => wait());
+  const start = await laptop.close(first).then(() => laptop.load('ada'));
+  await second.do({ how: 'New. '.repeat(100) }).then(() => wait());
+  await start().then(() => wait());
+  await second.do({ why: 'Two.' }).then(() => wait());
+  assert.deepEqual(await visit(new Browser(platform)), second.work);
+});
+
+test('an answer that is changed back on another device stays so', async () => {
+  const { laptop, phone, visit } = twoBrowsers();
+  for (const why of ['Yes.', 'No.']) await visit(phone, { why });
+  await visit(laptop, { why: 'Yes.' });
+  assert.deepEqual(await visit(phone), { why: 'Yes.' });
+});
+
+test('random visits that start late lose nothing once each device has returned', async () => {
+  for (let seed = 1; seed <= SEEDS / 4; seed++) {
+    const { laptop, phone, wait, visit, result } = twoBrowsers();
+    const pick = picker(seed);
+    /** @type {Record<string, string>} */
+    const done = {};
+    const loading = new Map();
+    for (let step = 0; step < STEPS; step++) {
+      const browser = pick([laptop, phone]);
+      const [tab] = browser.tabs;
+      const start = loading.get(browser);
+      if (start) await start().then(() => loading.delete(browser));
+      else if (!tab) loading.set(browser, await browser.load('ada'));
+      else if (pick([true, false, false])) await browser.close(tab);
+      else {
+        const answer = { [browser === laptop ? 'why' : 'how']: `Answer ${step}.` };
+        const change = pick([{ [pick(GOALS)]: 'met' }, answer, answer]);
+        await tab.do(change);
+        Object.assign(done, change);
+      }
+      await wait();
+    }
+    for (const browser of [laptop, phone]) for (const tab of browser.tabs) await browser.close(tab);
+    await visit(laptop);
+    assert.deepEqual([await visit(phone), await visit(laptop), result().work], [done, done, done], `seed ${seed}`);
+    const score = (100 * GOALS.filter((goal) => done[goal]).length) / GOALS.length;
+    assert.equal(Number(result().score ?? 0).toFixed(2), score.toFixed(2), `seed ${seed}`);
+  }
+});
+
+test('a frame that is reloaded by itself says how to go on, and the work is still there', async () => {
+  const { platform, browser } = setUp();
+  const api = platform.launch('ada');
+  const tab = await browser.start(api, 0);
+  await tab.do({ why: 'Mine.' }).then(() => browser.close(tab));
+  const reloaded = await browser.start(api, 0);
+  await browser.close(reloaded);
+  const next = await browser.open('ada');
+  assert.deepEqual([reloaded.advice.hidden, next.advice.hidden, next.work, platform.faults], [false, true, { why: 'Mine.' }, []]);
+});
+
 test('without objectives, the score stays and overwritten work returns with the next visit of its browser', async () => {
   const { browsers, work, visit, result } = await onTwoDevices({ hasObjectives: false });
   await work('laptop', { goal1: 'met', goal2: 'met' });
@@ -404,6 +527,18 @@ test('stored work without a location opens, and gets the score that it lacks', a
   Object.assign(platform.latest('ada'), { 'cmi.suspend_data': pack(ALL_GOALS), 'cmi.core.score.raw': '50' });
   await browser.open('ada').then(() => browser.wait(0));
   assert.deepEqual(result(), { score: '100', status: 'incomplete', work: ALL_GOALS });
+});
+
+test('a holder, a lease and a spare without versions open', async () => {
+  const { platform, browser, result } = setUp();
+  const pieces = ['1-2|3-4', '1-2|3600000|5-6', ...Array(17).fill(''), pack({ how: 'Spare.' }), ...Array(16).fill('')];
+  const objectives = Object.fromEntries(pieces.map((piece, index) => [`cmi.objectives.${index}.id`, `netsplit-${index}:${piece}`]));
+  const main = pack({ goal1: 'met', why: 'Main.' });
+  Object.assign(platform.latest('ada'), objectives, { 'cmi.suspend_data': main, 'cmi.core.lesson_location': '7-8 1-2 9' });
+  const tab = await browser.open('ada');
+  await browser.wait(2000);
+  assert.deepEqual([tab.work, tab.warning], [{ goal1: 'met', why: 'Main.', how: 'Spare.' }, 'points_delayed']);
+  assert.deepEqual(result().work, unpack(main), 'the other device is still the holder');
 });
 
 test('a response that is too long is one line, and is cut between characters', async () => {

@@ -6,8 +6,6 @@
 const DATABASE_MS = 3000;
 /** A platform's page starts its package within this time. */
 const LAUNCH_MS = 60_000;
-/** Each commit renews the lease on the score for this time. */
-const LEASE_MS = 3_600_000;
 /** The clocks of a student's devices differ by less than this. */
 const SKEW_MS = 300_000;
 
@@ -67,8 +65,8 @@ class Store {
 }
 
 /**
- * SCORM does not number attempts, so the first visit of each puts a random name into `lesson_location`. The value is
- * that name, the id of the copy that wrote last, and its revision.
+ * SCORM does not number attempts, so the first visit of each puts a name into `lesson_location`: a random id,
+ * and the time at which it found none. The version of the work follows, and begins with the copy that wrote it.
  */
 class Attempt {
   #platform;
@@ -94,17 +92,21 @@ class Attempt {
 
   /** Names the attempt if the platform has no name for it. */
   async begin() {
-    if (this.#name) return this.noteArrival();
+    if (this.#name) {
+      const latest = await this.noteArrival();
+      if (isSameAttempt(this.#name, latest)) this.#name = latest.name;
+      return;
+    }
     // The name may never have arrived, or only after this tab's platform had read its values.
     const outdatedSince = Math.max(this.#platform.loadedAt, Date.now() - LAUNCH_MS);
     const latest = await this.#updateLatest((known) =>
-      known && (known.arrivedAt ?? Infinity) > outdatedSince ? known : { name: randomId() });
+      known && (known.arrivedAt ?? Infinity) > outdatedSince ? known : { name: `${randomId()}@${Math.round(this.#platform.loadedAt)}` });
     this.#name = latest.name;
   }
 
   /** Records that the platform has the name. From then on, a visit without one is a new attempt. */
-  async noteArrival() {
-    await this.#updateLatest((known) =>
+  noteArrival() {
+    return this.#updateLatest((known) =>
       known && known.name !== this.#name ? known : { name: this.#name, arrivedAt: known?.arrivedAt ?? Date.now() });
   }
 
@@ -131,17 +133,29 @@ class Attempt {
    * @returns {Stored}
    */
   valuesOf(copy) {
-    const { id, revision, work, interactions } = copy;
+    const { id, work, interactions } = copy;
+    // Empty work is not sent, and a version without it would describe the work of another device.
+    const version = work ? versionOf(copy) : {};
     // A platform without objectives keeps no lease, so only a rise is sent, or a score that cannot be beaten.
     const score = mayScore(copy) && (hasNewPoints(copy) || copy.score === 100) ? copy.score : undefined;
     const lease = hasLease(copy) ? { id, until: Date.now() + LEASE_MS } : undefined;
-    if (copy.confirmed && replacementsInDoubt(copy).length > 0) return { ...copy.confirmed.values, score, lease };
+    if (copy.confirmed && replacementsInDoubt(copy).length > 0) return { ...copy.confirmed.values, spare: undefined, score, lease };
     const shared = { score, lease, interactions, isComplete: isComplete(copy) };
     // Until the page has merged the platform's spare, that is the only place that has its work.
-    const spare = copy.unmerged.length > 0 ? {} : { base: copy.nextBase, work: copy.isSecond ? work : undefined };
+    const spare = copy.unmerged.length > 0 ? {} : { base: copy.spareBase, latest: copy.isSecond ? { work, version } : undefined };
     if (copy.isSecond) return { ...shared, spare, location: '', work: '' };
-    return { ...shared, spare, location: `${this.#name} ${id} ${revision}`, work, holder: id };
+    return { ...shared, spare, location: [this.#name, ...wordsOf(version)].join(' '), work, holder: id };
   }
+}
+
+/**
+ * Two devices name the same attempt if each has read the platform before the other's name arrived.
+ * @param {string} name
+ * @param {LatestAttempt} ours
+ */
+function isSameAttempt(name, ours) {
+  const [theirTime, ourTime] = [name, ours.name].map((it) => Number(it.split('@')[1]));
+  return theirTime <= (ours.arrivedAt ?? Infinity) && ourTime <= theirTime + LAUNCH_MS;
 }
 
 /** @returns {Copy} */
@@ -203,29 +217,43 @@ function isDelivered(copy) {
 function adopt(copy, stored) {
   if (stored.score !== undefined) copy.score = Math.max(copy.score ?? 0, stored.score);
   copy.storedScore = stored.score;
-  adoptWork(copy, stored);
-  const { base = '', work = '' } = stored.spare ?? {};
-  const hasNews = work !== '' && work !== base;
-  if (hasNews && work !== copy.work) copy.unmerged.unshift([base, work]);
+  const main = { work: stored.work, version: readVersion(stored.location.split(' ').slice(1)) };
+  const { base = NO_WORK, latest = NO_WORK } = stored.spare ?? {};
+  const hasNews = latest.work !== '' && latest.work !== base.work;
+  // From any other base, the merge may miss a change. Its author makes up for that as long as no version claims it.
+  const spareVersion = hasNews && isMergeBase(base, main.version, latest.version) ? latest.version : {};
+  adoptWork(copy, main, spareVersion);
+  copy.unmergedVersion = joined(spareVersion, copy.unmergedVersion);
+  if (hasNews && latest.work !== copy.work) copy.unmerged.unshift([base.work, latest.work]);
   copy.isSecond = Boolean(stored.holder) && stored.holder !== copy.id;
   // The holder moves the base up to what it has merged, so that no change is merged twice.
-  copy.nextBase = copy.isSecond ? stored.work : hasNews ? work : undefined;
+  copy.spareBase = copy.isSecond ? main : hasNews ? latest : undefined;
 }
 
 /**
  * Continues from the stored work, unless that is an earlier state of this copy.
  * @param {Copy} copy
- * @param {Stored} stored
+ * @param {State} stored
+ * @param {Version} spareVersion
  */
-function adoptWork(copy, { location, work }) {
-  const [, id, revision] = location.split(' ');
-  const isEarlier = id === copy.id && Number(revision) <= copy.revision;
-  if (isEarlier || ['', copy.work, copy.delivered, copy.adopted].includes(work)) return;
+function adoptWork(copy, stored, spareVersion) {
+  const { work, version } = stored;
+  remember(copy);
+  const missing = missingChanges(copy, joined(version, spareVersion));
+  copy.atLaunch = stored;
+  const isEarlier = Object.keys(version)[0] === copy.id && version[copy.id] <= copy.revision;
+  if (isEarlier || ['', copy.work, copy.delivered, copy.adopted].includes(work)) {
+    copy.seen = joined(version, copy.seen);
+    return;
+  }
   // Only the page can read work, so it merges what both have changed.
   if (copy.work !== copy.delivered) copy.unmerged.push([copy.delivered, copy.work]);
   // The other device may have been open all along, and never have had what was delivered from here.
-  if (copy.work) copy.unmerged.push(['', copy.work]);
-  copy.adopted = work;
+  copy.unmerged.push(...missing);
+  Object.assign(copy, { adopted: work, seen: version, unmergedVersion: joined(versionOf(copy), copy.unmergedVersion) });
+  copy.history?.unshift(stored);
+  // The last commit of a closing tab may have reached the platform, but not the database.
+  copy.revision = Math.max(copy.revision, version[copy.id] ?? 0);
   resetTo(copy, work);
 }
 
@@ -264,7 +292,7 @@ function record(copy, { points, work, at_end, interactions = [] }, isCurrent) {
   copy.hasReachedEnd ||= at_end;
   if (isCurrent) {
     copy.work = work ?? copy.work;
-    copy.unmerged = [];
+    Object.assign(copy, { unmerged: [], seen: joined(copy.unmergedVersion ?? {}, copy.seen), unmergedVersion: undefined });
     copy.answers = interactions.map((now) => now.student_response);
     copy.interactions = interactions.map((now, index) => latestOf(copy.interactions[index], withoutDraft(now, copy)));
   }

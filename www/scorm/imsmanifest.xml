@@ -15,6 +15,7 @@
   <resources>
     <resource identifier="page" type="webcontent" adlcp:scormtype="sco" href="index.html">
       <file href="index.html"/>
+      <file href="versions.js"/>
       <file href="platform.js"/>
       <file href="copies.js"/>
       <file href="question.js"/>

@@ -6,18 +6,24 @@
 //
 // The score has no spare, and a device cannot see what another has written into it. So only the device with the
 // *lease* writes it. A lease expires, because a tab may end without releasing it.
+//
+// At a tab's first commit, Moodle sends all objectives as that tab has read them, and so undoes what another device has
+// written meanwhile. A release is therefore also noted in the comments, which are sent only when they change. Work
+// that was undone returns by its version.
 'use strict';
 
 /** The longest response of an interaction that every platform takes. */
 const RESPONSE_LENGTH = 255;
 /** A request without an answer in this time counts as lost. */
 const PROBE_MS = 10_000;
+/** Each commit renews the lease on the score for this time. */
+const LEASE_MS = 3_600_000;
 /** An id has 255 characters, some of which number it. */
 const PIECE_LENGTH = 241;
 /** So many ids hold as much as `suspend_data`. */
 const PIECES = 17;
-/** The objectives at which the holder's id, the lease and the two texts of the spare begin. */
-const [HOLDER, LEASE, SPARE_BASE, SPARE_WORK] = [0, 1, 2, 2 + PIECES];
+/** The objectives at which the holder's id, the lease, and the two texts of the spare and their versions begin. */
+const [HOLDER, LEASE, SPARE_BASE, SPARE_WORK, BASE_VERSION, WORK_VERSION] = [0, 1, 2, 2 + PIECES, 2 + 2 * PIECES, 3 + 2 * PIECES];
 
 class Platform {
   #host = Platform.#find(window) ?? Platform.#find(window.opener) ?? Platform.#find(window.top?.opener);
@@ -28,8 +34,9 @@ class Platform {
 
   /** The platform's values are no newer than this time, since it reads them once, when its page loads. */
   loadedAt = this.#host?.performance.timeOrigin ?? 0;
-  // A visit that wrote nothing has not finished, and then a second start in the same window is refused.
-  isOpen = String(this.#api?.LMSInitialize('')) === 'true' || this.#get('cmi.core.student_id') !== '';
+  /** Whether the platform cannot start the package again until its own page is loaded anew. */
+  mustReopen = false;
+  isOpen = this.#initialize();
   student = this.#get('cmi.core.student_id');
   mode = this.#get('cmi.core.lesson_mode');
 
@@ -40,9 +47,9 @@ class Platform {
     score: this.#score() || undefined,
     isComplete: ['completed', 'passed'].includes(this.#get('cmi.core.lesson_status')),
     interactions: [],
-    holder: this.#piece(HOLDER).split('|')[0],
+    holder: this.#holder(),
     lease: this.#lease(),
-    spare: { base: this.#text(SPARE_BASE), work: this.#text(SPARE_WORK) },
+    spare: { base: this.#state(SPARE_BASE, BASE_VERSION), latest: this.#state(SPARE_WORK, WORK_VERSION) },
   };
 
   /**
@@ -58,6 +65,18 @@ class Platform {
       // This window belongs to another site, but its parent may not.
     }
     return place.parent === place ? undefined : Platform.#find(place.parent);
+  }
+
+  #initialize() {
+    try {
+      // A visit that wrote nothing has not finished, and then a second start in the same window is refused.
+      return String(this.#api?.LMSInitialize('')) === 'true' || this.#get('cmi.core.student_id') !== '';
+    } catch {
+      // Moodle throws if only the package's frame was reloaded, once that has committed an objective or an interaction.
+      this.mustReopen = true;
+      this.#api = undefined;
+      return false;
+    }
   }
 
   /** Without a status, a platform counts the package as completed. Without "suspend", it forgets the work. */
@@ -115,14 +134,14 @@ class Platform {
     this.#set('cmi.core.session_time', parts.map((part) => String(Math.floor(part)).padStart(2, '0')).join(':'));
   }
 
-  /** Lets the next device have `suspend_data`. */
-  release() {
-    this.#setPiece(HOLDER, '');
-  }
-
-  /** Lets the next device write the score. */
-  releaseScore() {
-    this.#setLease('');
+  /**
+   * Lets the next device write what this copy has written so far.
+   * @param {string} id
+   * @param {{ work: boolean, score: boolean }} rights
+   */
+  release(id, { work, score }) {
+    const isReleased = (!work || this.#setPiece(HOLDER, '')) && (!score || this.#setLease(''));
+    if (isReleased) this.#set('cmi.comments', `netsplit-closed:${id}|${Date.now()} `);
   }
 
   finish() {
@@ -137,16 +156,19 @@ class Platform {
    */
   #setAll({ location, work, score, isComplete, interactions, holder, lease, spare }, padding) {
     // It differs each time, since another tab may have released it unseen.
-    if (holder) this.#setPiece(HOLDER, `${holder}|${randomId()}`);
+    if (holder) this.#setPiece(HOLDER, `${holder}|${Date.now()}|${randomId()}`);
     if (lease) this.#setLease(`${lease.id}|${lease.until}|${randomId()}`);
+    // The version in the location must not arrive without its work, or it would describe that of another device.
+    const hasNewLocation = location && (!work || work + padding !== this.#get('cmi.suspend_data'));
     const results = [
       !work || this.#set('cmi.suspend_data', work + padding),
-      !spare || this.#setSpare(spare, padding),
+      this.#setState(SPARE_BASE, BASE_VERSION, spare?.base),
+      this.#setState(SPARE_WORK, WORK_VERSION, spare?.latest),
       // Some platforms do show what another device has stored since.
       score === undefined || score < this.#score() - 0.001 || this.#set('cmi.core.score.raw', String(score)),
       this.stored.isComplete || this.#set('cmi.core.lesson_status', isComplete ? 'completed' : 'incomplete'),
     ];
-    if (location) this.#set('cmi.core.lesson_location', location + padding);
+    if (hasNewLocation) this.#set('cmi.core.lesson_location', location + padding);
     // A platform need not have any of the following.
     if (score !== undefined) {
       this.#set('cmi.core.score.min', '0');
@@ -178,51 +200,79 @@ class Platform {
     return Math.round(100 * Number(this.#get('cmi.core.score.raw'))) / 100;
   }
 
+  #holder() {
+    const [id, since] = this.#piece(HOLDER).split('|');
+    return this.#hasClosed(id, Number(since)) ? '' : id;
+  }
+
   /** @returns {Lease | undefined} */
   #lease() {
     const [id, until] = this.#piece(LEASE).split('|');
-    return id ? { id, until: Number(until) } : undefined;
+    return id && !this.#hasClosed(id, Number(until) - LEASE_MS) ? { id, until: Number(until) } : undefined;
   }
 
   /**
-   * Objectives are set in order. One that stays as it is will not be sent.
-   * @param {string} text
+   * Whether a copy has released its rights since this time, by its own clock.
+   * @param {string} id
+   * @param {number} since
    */
+  #hasClosed(id, since) {
+    const releases = [...this.#get('cmi.comments').matchAll(/netsplit-closed:([\d-]+)\|(\d+)/g)];
+    return releases.some(([, closed, time]) => closed === id && Number(time) >= since);
+  }
+
+  /** @param {string} text */
   #setLease(text) {
-    return this.#setPiece(HOLDER, this.#piece(HOLDER)) && this.#setPiece(LEASE, text);
-  }
-
-  /**
-   * @param {Partial<Spare>} spare
-   * @param {string} padding
-   */
-  #setSpare({ base, work }, padding) {
-    if (base === undefined && work === undefined) return true;
-    return (
-      this.#setLease(this.#piece(LEASE)) &&
-      this.#setText(SPARE_BASE, base ?? this.#text(SPARE_BASE), base === undefined ? '' : padding) &&
-      (work === undefined || this.#setText(SPARE_WORK, work, padding))
-    );
-  }
-
-  /** @param {number} first */
-  #text(first) {
-    return this.#piece(first) && Array.from({ length: PIECES }, (_, index) => this.#piece(first + index)).join('');
+    return this.#keepBefore(LEASE) && this.#setPiece(LEASE, text);
   }
 
   /**
    * @param {number} first
-   * @param {string} text
-   * @param {string} padding An id cannot have a space, so a plus sign stands for it.
+   * @param {number} versionAt
+   * @returns {State}
    */
-  #setText(first, text, padding) {
-    const pieces = Array.from({ length: PIECES }, (_, index) => text.slice(index * PIECE_LENGTH, (index + 1) * PIECE_LENGTH));
-    return pieces.every((piece, index) => this.#setPiece(first + index, piece + padding.replace(' ', '+')));
+  #state(first, versionAt) {
+    const pieces = this.#piece(first) ? Array.from({ length: PIECES }, (_, index) => this.#piece(first + index)) : [];
+    return { work: pieces.join(''), version: readVersion(this.#piece(versionAt).split('|')) };
+  }
+
+  /**
+   * @param {number} first
+   * @param {number} versionAt
+   * @param {State | undefined} state
+   */
+  #setState(first, versionAt, state) {
+    if (!state) return true;
+    const pieces = Array.from({ length: PIECES }, (_, index) => state.work.slice(index * PIECE_LENGTH, (index + 1) * PIECE_LENGTH));
+    return this.#sendPieces(first, pieces) && this.#sendPieces(versionAt, [wordsOf(state.version).join('|')]);
+  }
+
+  /**
+   * A plus sign comes and goes, so that every piece is sent. Another tab may have overwritten one that is unchanged here.
+   * @param {number} first
+   * @param {string[]} pieces
+   */
+  #sendPieces(first, pieces) {
+    return this.#keepBefore(first) && pieces.every((piece, index) =>
+      this.#setPiece(first + index, this.#markedPiece(first + index).endsWith('+') ? piece : `${piece}+`));
+  }
+
+  /**
+   * Objectives are set in order. One that stays as it is will not be sent again.
+   * @param {number} end
+   */
+  #keepBefore(end) {
+    return [...Array(end).keys()].every((index) => this.#setPiece(index, this.#markedPiece(index)));
   }
 
   /** @param {number} index */
   #piece(index) {
-    return this.#get(`cmi.objectives.${index}.id`).match(/^netsplit-\d+:(.*?)\+?$/)?.[1] ?? '';
+    return this.#markedPiece(index).replace(/\+$/, '');
+  }
+
+  /** @param {number} index */
+  #markedPiece(index) {
+    return this.#get(`cmi.objectives.${index}.id`).match(/^netsplit-\d+:(.*)$/)?.[1] ?? '';
   }
 
   /**

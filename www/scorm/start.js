@@ -34,7 +34,9 @@ const visit = { milliseconds: 0, since: performance.now(), isInView: !document.h
 
 const opened = openAttempt();
 const student = frame.dataset.kind === 'lesson' && platform.student;
-frame.src = frame.dataset.page + (student ? `&student=${encodeURIComponent(student)}` : '');
+// Reloading the platform's page from here could repeat its request for a new attempt, so the student does that.
+if (platform.mustReopen) /** @type {HTMLElement} */ (document.querySelector('#reopen')).hidden = false;
+else frame.src = frame.dataset.page + (student ? `&student=${encodeURIComponent(student)}` : '');
 
 addEventListener('message', async ({ source, data }) => {
   if (source !== frame.contentWindow) return;
@@ -81,7 +83,7 @@ async function openAttempt() {
     void send();
   } else {
     if (platform.mode === 'review' && platform.stored.location) copy = await attempt.update(() => {});
-    const isStored = () => [platform.stored.work, platform.stored.spare?.work].includes(copy.work);
+    const isStored = () => [platform.stored.work, platform.stored.spare?.latest?.work].includes(copy.work);
     const isUndelivered = copy.work !== copy.delivered && !isStored();
     adopt(copy, platform.stored);
     if (isUndelivered || !isStored()) problem = 'review_lacks_work';
@@ -231,6 +233,7 @@ async function deliver() {
     // After the commit that ends the attempt, no visit can make up for a value that was lost unnoticed.
     mustRepeat = !it.hasArrived || it.sender !== TAB || isComplete(it) !== Boolean(it.isSentComplete);
     Object.assign(it, { sender: TAB, hasArrived: false, isSentComplete: isComplete(it) });
+    remember(it);
   });
   if (mustRepeat) {
     platform.prepareRepeat(attempt.valuesOf(copy));
@@ -246,7 +249,7 @@ async function deliver() {
   copy = await attempt.update((it) => {
     it.storedScore = values.score ?? it.storedScore;
     if (values.lease && it.leaseUntil) it.leaseUntil = values.lease.until;
-    if (it.nextBase === values.spare?.base) it.nextBase = undefined;
+    if (it.spareBase?.work === values.spare?.base?.work) it.spareBase = undefined;
     if (it.sender !== TAB) return;
     Object.assign(it, { hasArrived: true, delivered: work, confirmed: { values, answers }, isInDoubt: false });
   });
@@ -265,10 +268,9 @@ function leave() {
   platform.setSessionTime(timeSpent());
   // Another tab would not learn of this commit, so it is made only for work that this one has to send.
   if (unrecorded || sending.isDue || sending.isBusy) platform.commit(attempt.valuesOf(copy));
-  if (copy.sender) {
-    if (!copy.isSecond) platform.release();
-    if (hasLease(copy)) platform.releaseScore();
-    if (!copy.isSecond || hasLease(copy)) otherTabs?.postMessage(RELEASED);
+  if (copy.sender && (!copy.isSecond || hasLease(copy))) {
+    platform.release(copy.id, { work: !copy.isSecond, score: hasLease(copy) });
+    otherTabs?.postMessage(RELEASED);
   }
   platform.finish();
   otherTabs?.close();

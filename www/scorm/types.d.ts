@@ -31,7 +31,7 @@ interface Stored {
   /** The id of the copy that writes `location` and `work`, while a tab of its browser is open. */
   holder?: string;
   lease?: Lease;
-  /** A text that is missing stays as it is. */
+  /** A state that is missing stays as it is. */
   spare?: Partial<Spare>;
 }
 
@@ -46,8 +46,17 @@ interface Lease {
 /** The work of a device that was opened while another was the holder. */
 interface Spare {
   /** The last work that this device and the holder had in common. */
-  base: string;
+  base: State;
+  latest: State;
+}
+
+/** By the id of each copy, the last of its revisions that some work includes. */
+type Version = Record<string, number>;
+
+/** Work that a copy has had. */
+interface State {
   work: string;
+  version: Version;
 }
 
 /** The state in a report of the page; embed/messages.schema.json describes it. */
@@ -71,6 +80,13 @@ interface Copy {
   work: string;
   /** Changes that `work` lacks: those of the spare, and this browser's own if `work` came from another device. */
   unmerged: Change[];
+  /** The revisions of other copies that `work` includes, and those that it will include once `unmerged` is merged. */
+  seen?: Version;
+  unmergedVersion?: Version;
+  /** The work that was last sent or adopted, newest first. */
+  history?: State[];
+  /** What the platform had at the last launch. It outlasts `history` in a long visit. */
+  atLaunch?: State;
   /** The work that the platform is known to have had last. */
   delivered: string;
   /** The work that came from another device last. */
@@ -85,7 +101,7 @@ interface Copy {
   /** Whether `work` goes into the spare, because another device was the holder at the last launch. */
   isSecond?: boolean;
   /** The base that the spare is still to get. */
-  nextBase?: string;
+  spareBase?: State;
   hasReachedEnd?: boolean;
   interactions: Interaction[];
   /** The tab that committed last, whether that arrived, and whether it had the status `completed`. */

@@ -54,7 +54,7 @@ impl Package {
     }
 
     /// The names and texts of all files but the page.
-    pub fn files(&self) -> [(&'static str, String); 6] {
+    pub fn files(&self) -> [(&'static str, String); 7] {
         let language = netsplit_words::language().code;
         let page = format!("{PAGE}?embed=1&scorm=1&allowLinks=0&lang={language}{}", self.fragment);
         let title = String::from_iter(self.title.chars().filter(|it| !it.is_control()).take(LONGEST_TITLE));
@@ -62,10 +62,15 @@ impl Package {
             "Some answers were changed in this browser while the course did not accept them, for example \
              after you had logged out. Somebody else may have typed them. Which version is yours?"
         );
+        let reopen = say!(
+            "The course cannot start this activity again here. Go back to the course, and open the activity \
+             from there."
+        );
         // The title comes last, since it may contain a placeholder.
         let values = [
             ("{language}", language),
             ("{question}", question),
+            ("{reopen}", reopen),
             ("{stored}", say!("Keep the stored version")),
             ("{typed}", say!("Use the changed version")),
             ("{kind}", self.kind),
@@ -79,6 +84,7 @@ impl Package {
         [
             ("imsmanifest.xml", filled(include_str!("../../../../www/scorm/imsmanifest.xml"))),
             ("index.html", filled(include_str!("../../../../www/scorm/index.html"))),
+            ("versions.js", include_str!("../../../../www/scorm/versions.js").to_owned()),
             ("platform.js", include_str!("../../../../www/scorm/platform.js").to_owned()),
             ("copies.js", include_str!("../../../../www/scorm/copies.js").to_owned()),
             ("question.js", include_str!("../../../../www/scorm/question.js").to_owned()),
