@@ -158,13 +158,13 @@ fn without_walls_a_server_is_absent_for_long() {
 }
 
 #[test]
-fn a_list_that_outgrows_its_limit_in_a_long_outage_fails_nobody() {
+fn a_long_outage_that_is_given_up_is_no_pass() {
     let spread = exercise(SPREAD);
-    let after = |statement: &str| {
-        spread.text_in(SPREAD).replace("fn on_tell() {", &format!("fn on_tell() {{ {statement}"))
-    };
+    let stopping = spread.text_in(SPREAD).replace("if me == 1", "if me == 1 && now < 900000");
+    let after = |statement: &str| stopping.replace("fn on_tell() {", &format!("fn on_tell() {{ {statement}"));
+    let spinning = after(r#"every(1, "spin");"#) + "fn on_spin() {}";
+    assert_fails(&spread, &spinning, "The timer “spin” fires most often.");
     let noting = after("if this.notes == () { this.notes = []; } for i in 0..10 { this.notes.push(i); }");
-    let graded = grade(&spread, &noting, 1);
-    assert!(graded.has_passed && graded.reason.contains("Further runs were given up"), "{}", graded.reason);
-    assert_fails(&spread, &after("if now > 30000 { throw \"enough\"; }"), "enough");
+    assert_fails(&spread, &noting, "exceeds 65536 bytes");
+    assert_fails(&spread, &after("if now > 130000 { throw \"enough\"; }"), "enough");
 }

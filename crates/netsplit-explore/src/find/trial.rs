@@ -9,6 +9,7 @@ use netsplit_scenarios::document::run_record::{Entry, RunRecord};
 use netsplit_scenarios::edit::code;
 use netsplit_scenarios::open::open_read;
 use netsplit_scenarios::pausing::pause;
+use netsplit_sim::event::EventKind;
 use netsplit_sim::intervention::BadIntervention;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
@@ -23,6 +24,8 @@ use super::scheduler::Scheduler;
 
 /// A run is cut short after this many steps, so that a storm of messages cannot stall the search.
 const MOST_STEPS: u64 = 200_000;
+/// A timer that fires more rarely than once in this many events is not what makes a run long.
+const EVENTS_PER_BUSY_TIMER: u64 = 100;
 
 /// A run under way.
 pub struct Trial {
@@ -113,6 +116,23 @@ impl Trial {
             pause().await;
         }
         self.outcome(Some(Met { goal: Goal::NoProgress, moment: here(&*self.run), sentence })).finding
+    }
+
+    /// The name of the timer that has fired most often, unless timers are a small part of the run.
+    pub(crate) fn busiest_timer(&self) -> Option<&'static str> {
+        let kinds = self.run.about().timers;
+        let (mut counts, mut events) = (vec![0_u64; kinds.len()], 0);
+        for event in self.run.past() {
+            events += 1;
+            if let EventKind::Timer { timer, .. } = event.kind
+                && let Some(count) = counts.get_mut(usize::from(timer.0))
+            {
+                *count += 1;
+            }
+        }
+        let (kind, count) =
+            kinds.iter().zip(counts).filter(|(kind, _)| kind.on_stage).max_by_key(|it| it.1)?;
+        (count > events / EVENTS_PER_BUSY_TIMER).then_some(kind.name)
     }
 
     pub(super) fn steps(&self) -> u64 {

@@ -25,6 +25,8 @@ pub struct Grading {
     pub(super) results: Results,
     trial: Option<Trial>,
     work: u64,
+    /// The busiest timer of the last run that could not be judged.
+    busiest_timer: Option<&'static str>,
 }
 
 impl Grading {
@@ -36,7 +38,13 @@ impl Grading {
     }
 
     pub(super) fn of(search: Search, runs: u64) -> Self {
-        Self { results: Results::new(&search, runs, Shard::WHOLE), search, trial: None, work: 0 }
+        Self {
+            results: Results::new(&search, runs, Shard::WHOLE),
+            search,
+            trial: None,
+            work: 0,
+            busiest_timer: None,
+        }
     }
 
     /// Takes a few steps. Returns the grade once it is known; a failure in it is not yet shrunk.
@@ -55,6 +63,9 @@ impl Grading {
                 self.trial = self.results.next_run().map(|number| self.search.trial(number)).transpose()?;
             }
             Some(Some(outcome)) => {
+                if outcome.is_undecided {
+                    self.busiest_timer = self.trial.as_ref().and_then(Trial::busiest_timer);
+                }
                 self.results.add(outcome);
                 self.trial = None;
                 // A grade names only the functions that never ran.
@@ -73,20 +84,16 @@ impl Grading {
         let (has_passed, reason) = if let Some(failure) = results.finding() {
             (false, failure.sentence.clone())
         } else if undecided > results.planned() / RUNS_PER_UNDECIDED {
-            (
-                false,
-                say!(
-                    "{undecided} of {runs} runs could not be judged: they were too long, or a check gave up.",
-                    undecided,
-                    runs
-                ),
-            )
+            let reason = say!(
+                "{undecided} of {runs} runs could not be judged: they were too long, or a check gave up.",
+                undecided,
+                runs
+            );
+            (false, with_timer(&reason, self.busiest_timer))
         } else if self.work > WORK_AT_FIRST + runs * WORK_PER_RUN {
-            (
-                false,
-                say!("The solution exceeds its budget of work. Look for long loops and very short timers.")
-                    .to_owned(),
-            )
+            let reason =
+                say!("The solution exceeds its budget of work. Look for long loops and very short timers.");
+            (false, with_timer(reason, self.trial.as_ref().and_then(Trial::busiest_timer)))
         } else if results.is_over() {
             (true, results.what_was_tried())
         } else {
@@ -105,6 +112,11 @@ impl Grading {
         }
         None
     }
+}
+
+fn with_timer(reason: &str, timer: Option<&str>) -> String {
+    let advice = timer.map(|timer| say!("The timer “{timer}” fires most often.", timer));
+    Vec::from_iter([reason.to_owned()].into_iter().chain(advice)).join(" ")
 }
 
 /// Shrinking has a budget of its own. If that does not suffice, the failure stays as it was found.

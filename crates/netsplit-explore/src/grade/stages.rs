@@ -2,12 +2,11 @@
 
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::exercise::Exercise;
-use netsplit_sim::time::SimTime;
 use netsplit_words::say;
 
 use super::grading::{Grading, STEPS};
 use super::{Grade, search};
-use crate::find::{FindError, Finding, Goal, Method, Search};
+use crate::find::{FindError, Method, Search};
 
 /// Most wrong solutions fail within the first runs of some stage, so the stages take turns, up to this many runs.
 const ROUNDS: [u64; 3] = [20, 200, u64::MAX];
@@ -19,10 +18,6 @@ const RUNS_PER_LONG: u64 = 120;
 const FEWEST_LONG: u64 = 4;
 /// The runs for each fault that can be repeated. One lasts almost three simulated minutes.
 const RUNS_PER_REPEATED: u64 = 2;
-/// The property that an error in a script violates.
-const NO_MISTAKE: &str = "no-mistake";
-/// The shortest outages have ended by this time.
-const LATE: SimTime = SimTime::from_millis(120_000);
 
 /// The runs of one search.
 struct Stage {
@@ -79,17 +74,28 @@ impl Stage {
                     ..grade
                 })
             }
-            // The teacher has not asked for these runs, so their cost is not held against a solution.
-            Kind::Focused | Kind::Long | Kind::Repeated => grade.failure.is_some().then_some(grade),
-            Kind::Blackout => grade.failure.as_ref().is_some_and(|it| !is_late_error(it)).then_some(grade),
+            // If these runs are given up, the other stages go on, since a failing run is the better explanation.
+            Kind::Focused | Kind::Long | Kind::Repeated | Kind::Blackout => {
+                grade.failure.is_some().then_some(grade)
+            }
         }
+    }
+
+    /// The grade if its runs were given up. They may have hidden a failure, so that is no pass.
+    fn refusal(&self) -> Option<Grade> {
+        let reason = &self.grade.as_ref().filter(|grade| !grade.has_passed)?.reason;
+        Some(Grade::refused(&match self.kind {
+            Kind::Blackout => {
+                say!("The runs with an outage of up to an hour were given up: {reason}", reason)
+            }
+            _ => say!("Further runs were given up: {reason}", reason),
+        }))
     }
 
     /// What it has tried without a failure.
     fn sentence(&self) -> Option<String> {
         let (grade, runs) = (self.grade.as_ref()?, self.grading.results.runs());
         Some(match self.kind {
-            _ if !grade.has_passed => say!("Further runs were given up: {reason}", reason = grade.reason),
             Kind::Own => grade.reason.clone(),
             Kind::Size(nodes) => say!("Nothing found in {runs} runs on {nodes} servers.", runs, nodes),
             Kind::Focused => say!("Nothing found in {runs} runs with one type of fault each.", runs),
@@ -98,12 +104,6 @@ impl Stage {
             Kind::Blackout => say!("Nothing found in {runs} runs with an outage of up to an hour.", runs),
         })
     }
-}
-
-/// A correct solution, or the teacher's checks, may note every attempt in a list. A long outage then exceeds the
-/// limits of scripts, which no task mentions.
-fn is_late_error(failure: &Finding) -> bool {
-    matches!(&failure.goal, Goal::Property(name) if name == NO_MISTAKE) && failure.time > LATE
 }
 
 /// The stages, cheapest runs first. The exercise's own come before all, since their first run has no faults.
@@ -161,7 +161,9 @@ async fn without_failure(exercise: &Exercise, stages: &[Stage]) -> Result<Grade,
     {
         return Ok(Grade::failed(failure));
     }
-    Ok(Grade::passed(&Vec::from_iter(stages.iter().filter_map(Stage::sentence).chain(doubt)).join(" ")))
+    let passed =
+        || Grade::passed(&Vec::from_iter(stages.iter().filter_map(Stage::sentence).chain(doubt)).join(" "));
+    Ok(stages.iter().find_map(Stage::refusal).unwrap_or_else(passed))
 }
 
 #[cfg(test)]
