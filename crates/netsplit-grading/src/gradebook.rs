@@ -6,6 +6,19 @@ use crate::row;
 use crate::total::{Assignment, Total};
 use crate::user_key::UserKey;
 
+/// The headers of the columns that identify a student in Canvas's `gradebook_importer.rb`.
+const CANVAS_STUDENT_COLUMNS: [&str; 9] = [
+    "Student",
+    "LastName",
+    "FirstName",
+    "ID",
+    "SIS User ID",
+    "SIS Login ID",
+    "Section",
+    "Integration ID",
+    "Root Account",
+];
+
 /// The columns of the file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Gradebook {
@@ -35,7 +48,8 @@ impl Gradebook {
                 out,
             ),
             Self::Canvas => {
-                write(&["Student", "ID", "SIS User ID", "SIS Login ID", "Section", assignment.title()], out)?;
+                let title = canvas_title(assignment.title());
+                write(&["Student", "ID", "SIS User ID", "SIS Login ID", "Section", &title], out)?;
                 write(&["Points Possible", "", "", "", "", &assignment.most_points().to_string()], out)
             }
             Self::Moodle(key) => write(&[key.header(), "student", assignment.title()], out),
@@ -75,6 +89,24 @@ impl Gradebook {
             }
             (Self::Canvas | Self::Moodle(_), None) => Ok(()),
         }
+    }
+}
+
+/// A title that Canvas takes for the name of an assignment, and for nothing else.
+fn canvas_title(title: &str) -> String {
+    let mut title = title.replace(char::is_control, " ").trim().to_owned();
+    // A column whose header contains such words is read as a total of the course. Only this case counts.
+    for kind in ["Current", "Final", "Override"] {
+        for total in ["Score", "Points", "Grade"] {
+            title = title
+                .replace(&[kind, " ", total].concat(), &[kind, " ", &total.to_ascii_lowercase()].concat());
+        }
+    }
+    // A number in round brackets at the end is read as the id of an assignment, whose marks are then replaced.
+    match title.strip_suffix(')').and_then(|it| it.rsplit_once(" (")) {
+        Some((name, number)) if number.bytes().all(|it| it.is_ascii_digit()) => format!("{name} [{number}]"),
+        _ if CANVAS_STUDENT_COLUMNS.contains(&&*title) => format!("[{title}]"),
+        _ => title,
     }
 }
 

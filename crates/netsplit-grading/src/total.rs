@@ -108,6 +108,9 @@ impl Total {
         if let Some(refusal) = version::refusal(student, lesson) {
             return self.notes.push(refusal);
         }
+        let (of_this_version, note) = version::without_others(student, lesson).unzip();
+        let student = of_this_version.as_ref().unwrap_or(student);
+        self.notes.extend(note);
         if !student.has_answers() {
             self.points = Some(0);
             return self.notes.push(student.why_missing());

@@ -6,12 +6,12 @@ use netsplit_scenarios::lesson::own::MARKDOWN;
 use netsplit_words::say;
 
 use crate::class::most_common;
-use crate::handed_in::Submission;
+use crate::handed_in::{Submission, VersionedWork};
 
 /// Why a student's work cannot be graded against this lesson; `None` if it can.
 pub fn refusal(student: &Submission, lesson: &Lesson) -> Option<String> {
-    let named =
-        student.lesson_digests.first().filter(|_| !student.lesson_digests.contains(&lesson.digest))?;
+    let has_this_one = student.versions.iter().any(|it| it.digest == lesson.digest);
+    let named = &student.versions.first().filter(|_| !has_this_one)?.digest;
     Some(match student.lesson().filter(|name| *name != lesson.name) {
         Some(name) => say!("not graded: this sheet was made from another lesson, {name}", name),
         None => say!(
@@ -20,6 +20,29 @@ pub fn refusal(student: &Submission, lesson: &Lesson) -> Option<String> {
             digest = lesson.digest
         ),
     })
+}
+
+/// For a student with sheets of this version and of another: the work on this one alone, and a note that says so.
+pub fn without_others(student: &Submission, lesson: &Lesson) -> Option<(Submission, String)> {
+    let is_of_this = |work: &&VersionedWork| work.digest == lesson.digest;
+    student.versions.iter().find(is_of_this)?;
+    let other = &student.versions.iter().find(|work| !is_of_this(work))?.digest;
+    let mut kept = student.clone();
+    (kept.links, kept.predictions, kept.ticked_goals) = Default::default();
+    for work in student.versions.iter().filter(is_of_this) {
+        work.links.iter().for_each(|link| kept.add_link(link.clone()));
+        kept.predictions.extend_from_slice(&work.predictions);
+        kept.ticked_goals = kept.ticked_goals.max(work.ticked_goals);
+    }
+    if let Some(sheet) = &mut kept.sheet {
+        sheet.lesson.clone_from(&lesson.name);
+    }
+    let note = say!(
+        "only the work on version {digest} of the lesson counts, and not the sheet of version {other}",
+        digest = lesson.digest,
+        other
+    );
+    Some((kept, note))
 }
 
 /// Names the students whose work cannot be graded against this lesson, if there are any.
@@ -34,7 +57,11 @@ pub fn warning(students: &[Submission], lesson: &Lesson) -> Option<String> {
 
 /// The digest of the version that most students have worked on. It says only which of the teacher's copies is meant.
 pub fn usual(students: &[Submission]) -> Option<String> {
-    most_common(students.iter().filter_map(|it| it.lesson_digests.first().cloned().or_else(|| in_links(it))))
+    most_common(
+        students
+            .iter()
+            .filter_map(|it| it.versions.first().map(|work| work.digest.clone()).or_else(|| in_links(it))),
+    )
 }
 
 /// An older sheet names no digest, but has the text of a teacher's lesson in its last link.

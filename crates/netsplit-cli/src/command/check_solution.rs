@@ -73,9 +73,15 @@ fn file_of_answers(
 ) -> Result<Exit> {
     let mut exit = Exit::Fine;
     for student in &paper.students {
-        if let Some(refusal) = refusal(arguments, own, student) {
+        let lesson = lesson_of(arguments, own, student);
+        if let Some(refusal) = lesson.as_ref().and_then(|lesson| version::refusal(student, lesson)) {
             exit = exit.with(tell_unmarked(arguments, &student.name, "", &refusal, out)?);
             continue;
+        }
+        let (of_this_version, note) = lesson.and_then(|it| version::without_others(student, &it)).unzip();
+        let student = of_this_version.as_ref().unwrap_or(student);
+        if let Some(note) = note {
+            writeln!(err, "netsplit: {}{note}", before(&student.name))?;
         }
         remark(student, err)?;
         let marks = marks_of(arguments, own, student);
@@ -103,11 +109,11 @@ fn file_of_answers(
     Ok(exit)
 }
 
-/// Why a sheet is not graded against the lesson that was given, or else against the one of ours that it names.
-fn refusal(arguments: &SolutionArguments, own: Option<&Lesson>, student: &Submission) -> Option<String> {
+/// The lesson that was given, or else the one of ours that the student's work names.
+fn lesson_of(arguments: &SolutionArguments, own: Option<&Lesson>, student: &Submission) -> Option<Lesson> {
     // A lesson that cannot be found is reported with the marks.
     let ours = || find(&arguments.lesson.clone().or_else(|| student.lesson())?).ok()?.lesson().ok();
-    version::refusal(student, &own.cloned().or_else(ours)?)
+    own.cloned().or_else(ours)
 }
 
 fn marks_of(arguments: &SolutionArguments, own: Option<&Lesson>, student: &Submission) -> Vec<Mark> {

@@ -301,6 +301,51 @@ fn a_sheet_of_this_version_gets_its_marks() {
 }
 
 #[test]
+fn of_one_students_sheets_of_two_versions_only_this_one_counts() {
+    let text = include_str!("../../../../tests/saved_work/65e1c6b/lesson.md");
+    let own = MARKDOWN.get().expect("it is built in").lesson(text).expect("it parses");
+    let (other, full) = (made_from("0badcafe"), made_from(&own.lesson.digest));
+    let is_work = |line: &&str| ["goal=no-leader", "`predict "].iter().any(|it| line.contains(it));
+    let this = Vec::from_iter(full.lines().filter(|line| !is_work(line))).join("\n");
+    for [first, second] in [[&other, &this], [&this, &other]] {
+        let together = [
+            format!("{first}\n{second}"),
+            format!("Name,Response 1\nDi Ng,\"{first}\"\nDi Ng,\"{second}\"\n"),
+            format!("Name,Response 1\nDi Ng,\"{first}\n{second}\"\n"),
+        ];
+        let one_file = together.iter().map(|text| vec![("both.txt", &**text)]);
+        for files in one_file.chain([vec![("first.md", &**first), ("second.md", &**second)]]) {
+            let rows = rows(&grade(&files, &["--totals"]));
+            assert_eq!((rows.len(), &*rows[0][3]), (1, "1"), "{rows:?}");
+            assert!(["", "0"].contains(&&*rows[0][5]), "a prediction counts: {rows:?}");
+            assert!(rows[0][7].contains("not the sheet of version 0badcafe"), "{rows:?}");
+        }
+        let called = grade(&[("both.txt", &together[0])], &[]);
+        assert!(!called.out.contains("no-leader") && called.err.contains("0badcafe"), "{called:?}");
+    }
+}
+
+#[test]
+fn canvas_gets_a_title_that_it_cannot_take_for_an_id_or_a_column_of_its_own() {
+    let text = include_str!("../../../../tests/saved_work/65e1c6b/lesson.md");
+    let sheet = file_with("for-canvas.md", SHEET);
+    for (title, header) in [
+        ("Raft (2027)", "Raft [2027]"),
+        ("Raft (part 2)", "Raft (part 2)"),
+        ("Your Final Score", "Your Final score"),
+        ("Section", "[Section]"),
+    ] {
+        let lesson = file_with("titled.md", &text.replace("Week 4: Majorities", title));
+        let called = netsplit(&["check-solution", "--lesson", &lesson, "--file", &sheet, "--totals=canvas"]);
+        assert_eq!(
+            called.out.lines().next().and_then(|it| it.rsplit(',').next()),
+            Some(header),
+            "{called:?}"
+        );
+    }
+}
+
+#[test]
 fn an_answer_in_a_quiz_keeps_its_quotation_and_an_unlisted_id_is_noted() {
     let quiz = format!("Name,Response 1\nDi Ng,\"{}\"\n", SHEET.replace(ANSWER, "Yes, \"\"really\"\""));
     assert_eq!(rows(&grade(&[("quoting.csv", &quiz)], &["--totals=answers"]))[0][5], "Yes, \"really\"");

@@ -109,7 +109,7 @@ impl Columns {
                 sheet::ticked_goals(cell) > 0 || sheet::has_digest(cell) && cell.contains("lesson=");
             let text = if is_sheet { sheets_in_text::as_markdown(cell) } else { cell.to_owned() };
             found.predictions.extend(sheet::predictions(&text));
-            found.lesson_digests.extend(sheet::lesson_digests(&text));
+            found.versions.extend(sheet::versions(&text));
             found.answers.extend(written::read(&text));
             found.doubts.extend(sheet::damage(&text).filter(|_| is_sheet));
             found.has_pasted_sheet |= is_sheet;

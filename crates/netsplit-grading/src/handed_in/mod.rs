@@ -20,6 +20,7 @@ use netsplit_words::say;
 use thiserror::Error;
 
 pub use identity::Ids;
+pub(crate) use sheet::VersionedWork;
 pub use sheet::{Predicted, Sheet};
 pub use submission::{Submission, fragment_of};
 pub use written::WrittenAnswer;

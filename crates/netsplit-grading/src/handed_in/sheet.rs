@@ -49,6 +49,16 @@ pub struct Predicted {
     pub lesson: Option<String>,
 }
 
+/// What earns marks on one sheet, with the version of the lesson that the sheet was made from.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct VersionedWork {
+    /// The digest of that version.
+    pub(crate) digest: String,
+    pub(crate) links: Vec<String>,
+    pub(crate) predictions: Vec<Predicted>,
+    pub(crate) ticked_goals: usize,
+}
+
 fn linked(part: TextSegment) -> Option<(String, Fragment)> {
     let TextSegment::Link(link) = part else { return None };
     let fragment = parse_fragment(link.split_once('#')?.1).ok()?;
@@ -68,7 +78,7 @@ pub(super) fn read(text: &str) -> Submission {
     let mut found = Submission {
         name: sheet.student.clone().or(sheet.signature.clone()).unwrap_or_default(),
         predictions: predictions(text),
-        lesson_digests: lesson_digests(text),
+        versions: versions(text),
         answers: written::read(text),
         ticked_goals: ticked_goals(text),
         sheet: Some(sheet),
@@ -79,10 +89,22 @@ pub(super) fn read(text: &str) -> Submission {
     found
 }
 
-/// Parses each `lesson-digest=5340df70`.
-pub(super) fn lesson_digests(text: &str) -> Vec<String> {
-    let named = in_backticks(text).filter_map(|part| part.strip_prefix(LESSON_DIGEST));
-    named.map(|rest| rest.chars().take_while(char::is_ascii_hexdigit).collect()).collect()
+/// A sheet has its `lesson-digest=5340df70` above all work. One cell of a table may hold several sheets.
+pub(super) fn versions(text: &str) -> Vec<VersionedWork> {
+    let is_quoted = |at: usize| text[..at].rsplit_once('\n').is_some_and(|(_, line)| line.starts_with('>'));
+    let found = text.match_indices(LESSON_DIGEST).map(|(at, _)| at);
+    let starts = Vec::from_iter(found.filter(|at| text[..*at].ends_with('`') && !is_quoted(*at)));
+    let ends = starts.iter().copied().skip(1).chain([text.len()]);
+    let work = |sheet: &str| {
+        let proofs = parts(sheet).into_iter().filter_map(linked).filter(|(_, it)| it.goal.is_some());
+        VersionedWork {
+            digest: sheet.chars().take_while(char::is_ascii_hexdigit).collect(),
+            links: proofs.map(|(link, _)| link).collect(),
+            predictions: predictions(sheet),
+            ticked_goals: ticked_goals(sheet),
+        }
+    };
+    starts.iter().zip(ends).map(|(start, end)| work(&text[start + LESSON_DIGEST.len()..end])).collect()
 }
 
 pub(super) fn has_digest(text: &str) -> bool {

@@ -5,7 +5,7 @@ use netsplit_scenarios::link::fragment::{Fragment, parse_fragment};
 use netsplit_words::say;
 
 use super::identity::Identity;
-use super::{Ids, Predicted, Sheet, WrittenAnswer, shortened};
+use super::{Ids, Predicted, Sheet, VersionedWork, WrittenAnswer, shortened};
 
 /// One student's submission.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -22,8 +22,8 @@ pub struct Submission {
     pub answers: Vec<WrittenAnswer>,
     /// Set if the file is an answer sheet.
     pub sheet: Option<Sheet>,
-    /// The digests of the lessons that the student's sheets name. Older sheets name none.
-    pub(crate) lesson_digests: Vec<String>,
+    /// The work on each of the student's sheets that names a version of its lesson. Older sheets name none.
+    pub(crate) versions: Vec<VersionedWork>,
     /// The name in the class list. The one above stays, since a personal seed may come from it.
     pub(crate) listed_name: Option<String>,
     /// Set if it is unclear whose this is, so that an import could give it to the wrong student.
@@ -133,7 +133,7 @@ impl Submission {
         if self.name.is_empty() || self.ids.iter().any(is_theirs) { said } else { Some(&self.name) }
     }
 
-    pub(super) fn add_link(&mut self, link: String) {
+    pub(crate) fn add_link(&mut self, link: String) {
         // Markup often contains a link twice, the second time shortened for display.
         let is_known = |known: &String| known.starts_with(link.trim_end_matches(['…', '.']));
         if !self.links.iter().any(is_known) {
@@ -146,7 +146,7 @@ impl Submission {
         other.links.into_iter().for_each(|link| self.add_link(link));
         extend_without_duplicates(&mut self.predictions, other.predictions);
         extend_without_duplicates(&mut self.answers, other.answers);
-        extend_without_duplicates(&mut self.lesson_digests, other.lesson_digests);
+        extend_without_duplicates(&mut self.versions, other.versions);
         match (&self.sheet, other.sheet) {
             (Some(sheet), Some(further)) if sheet.student != further.student => {
                 self.further_students.push(further.student);
