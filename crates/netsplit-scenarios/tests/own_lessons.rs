@@ -97,6 +97,25 @@ fn the_link_has_the_lesson_without_its_solutions_however_the_file_was_saved() {
 }
 
 #[test]
+fn the_students_copy_has_no_comments_but_keeps_text_that_looks_like_one() {
+    let shown = "\n```python\n# Shown.\n```\n";
+    let plain = EXAMPLE.replace("Cause another election.", "Cause election #2.") + shown;
+    let commented = [
+        ("+++\ntitle", "+++\n# Secret.\n\ntitle"),
+        ("fresh = true", "fresh = true # Secret."),
+        ("say = \"Two\"", "say = \"Two\"\t# Secret: it's \"right\"."),
+        ("do = [\"1s cut:n1|n2,n3,n4,n5\"]", "do = [\"1s cut:n1|n2,n3,n4,n5\"] # Secret."),
+        ("hint =", "# solution = [\n  #   \"1s pause:n1\"]\nhint ="),
+        ("solution = [\"1s crash:n1\"]", "solution = [\"1s crash:n1\"]\n# Secret."),
+    ];
+    let commented = commented.iter().fold(plain.clone(), |text, (old, new)| text.replacen(old, new, 1));
+    let [plain, own] = [&plain, &commented].map(|text| markdown().lesson(text).expect(text));
+    assert_eq!((own.for_students(), own.fragment()), (plain.for_students(), plain.fragment()));
+    assert!(own.for_students().contains("election #2.") && own.for_students().ends_with(shown));
+    assert!(!without_solutions(&commented.replace("```goal", "```Goal")).contains("pause:n1"));
+}
+
+#[test]
 fn a_copy_from_the_page_is_checked_with_the_solutions_of_its_original() {
     let copy = without_solutions(own::source("first-cut").expect("it is ours"));
     assert_eq!(problems(&copy), "");
@@ -135,6 +154,17 @@ fn a_personal_lesson_must_hold_for_other_seeds_too() {
     // The example relies on n1 being the leader.
     let said = problems(&EXAMPLE.replace("level =", "personal = true\nlevel ="));
     assert!(said.contains("the solution does not meet this goal (with the seed of student-"), "{said}");
+}
+
+#[test]
+fn the_right_choice_must_not_depend_on_the_students_seed() {
+    let copy = without_solutions(own::source("first-cut").expect("it is ours"));
+    let (prediction, _) = copy.split_once("## Two leaders").expect("its goals come later");
+    let said = problems(&prediction.replace("level =", "personal = true\nlevel ="));
+    assert!(
+        said.contains("the right choice depends on the student’s seed: it is choice 2 without an id"),
+        "{said}"
+    );
 }
 
 #[test]

@@ -55,7 +55,7 @@ pub struct OwnLesson {
     text: String,
     /// The line of each step's heading.
     headings: Vec<usize>,
-    /// The text without solutions.
+    /// The text without solutions and comments.
     for_students: String,
     /// That text as links have it.
     packed: String,
@@ -140,7 +140,7 @@ impl OwnLesson {
         &self.text
     }
 
-    /// The Markdown without its solutions, which is the copy for students.
+    /// The Markdown without its solutions and comments, which is the copy for students.
     pub fn for_students(&self) -> &str {
         &self.for_students
     }

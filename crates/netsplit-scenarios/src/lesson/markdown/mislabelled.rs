@@ -6,7 +6,7 @@ use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Tag, TagEnd};
 
 use super::{keys, parser};
 
-const LABELS: [&str; 4] = ["step", "predict", "goal", "question"];
+pub(super) const LABELS: [&str; 4] = ["step", "predict", "goal", "question"];
 
 /// The label that each such block should have, and its place in the text, including its fences.
 pub(crate) fn blocks(text: &str) -> Vec<(&'static str, Range<usize>)> {

@@ -5,6 +5,7 @@
 //! deserialized, and by running the lesson.
 
 mod block;
+mod comments;
 mod keys;
 pub(super) mod mislabelled;
 mod prose;

@@ -5,10 +5,12 @@ use std::ops::Range;
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 use toml::de::DeTable;
 
+use super::comments::without_comments;
 use super::{mislabelled, parser};
 
-/// The text without the `solution` of each goal, even if its block has a wrong label.
+/// The text without the `solution` of each goal and without comments, even in a block that has a wrong label.
 pub fn without_solutions(text: &str) -> String {
+    let text = &without_comments(text);
     let goals = parser(text).into_offset_iter().filter(
         |(event, _)| matches!(event, Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(kind))) if &**kind == "goal"),
     );

@@ -16,17 +16,19 @@ use crate::open::open;
 /// The number of students that a lesson with personal seeds is tried for.
 const STUDENTS: usize = 20;
 
-type Checked = Result<(), Box<dyn Error>>;
+type Checked<T = ()> = Result<T, Box<dyn Error>>;
 
 /// What is wrong with the block at this position in [`Lesson::blocks`].
 pub(super) fn problem(lesson: &Lesson, position: usize) -> Option<MarkdownError> {
     let (step, block) = lesson.blocks().nth(position)?;
     let students =
         (0..STUDENTS).filter(|_| lesson.personal).map(|number| Student::new(&format!("student-{number}")));
+    let mut common_choice = None;
     [None].into_iter().chain(students).find_map(|student| {
         let (line, checked) = match block {
             Block::Predict(predict) => {
-                (predict.line, check_prediction(lesson, step, predict, student.as_ref()))
+                let right = check_prediction(lesson, step, predict, student.as_ref());
+                (predict.line, right.and_then(|right| check_same(*common_choice.get_or_insert(right), right)))
             }
             Block::Goal(goal) => (goal.line, check_goal(lesson, step, goal, student.as_ref())),
             _ => return None,
@@ -37,7 +39,24 @@ pub(super) fn problem(lesson: &Lesson, position: usize) -> Option<MarkdownError>
     })
 }
 
-fn check_prediction(lesson: &Lesson, step: usize, predict: &Predict, student: Option<&Student>) -> Checked {
+/// The question and its explanation are the same for every student, so its answer must be too.
+fn check_same(common: usize, right: usize) -> Checked {
+    if common == right {
+        return Ok(());
+    }
+    Err(format!(
+        "the right choice depends on the student’s seed: it is choice {common} without an id, but choice {right} here"
+    )
+    .into())
+}
+
+/// Returns the number of the right choice.
+fn check_prediction(
+    lesson: &Lesson,
+    step: usize,
+    predict: &Predict,
+    student: Option<&Student>,
+) -> Checked<usize> {
     let record = lesson.revealing(step, predict, student)?;
     if record.scenario.extension.sequence.is_some() {
         return Err(
@@ -59,13 +78,16 @@ fn check_prediction(lesson: &Lesson, step: usize, predict: &Predict, student: Op
         check_names(&*run, &choice.expect)?;
         match missing_now(&*run, &record.scenario, &choice.expect, &tally) {
             Some(reason) => reasons.push(format!("choice {number}: {reason}")),
-            None => right.push(number.to_string()),
+            None => right.push(number),
         }
     }
-    match right.len() {
-        1 => Ok(()),
-        0 => Err(format!("no choice comes true at {} ({})", predict.at, reasons.join("; ")).into()),
-        _ => Err(format!("choices {} come true, but only one may", right.join(" and ")).into()),
+    match right[..] {
+        [right] => Ok(right),
+        [] => Err(format!("no choice comes true at {} ({})", predict.at, reasons.join("; ")).into()),
+        _ => {
+            let numbers = Vec::from_iter(right.iter().map(usize::to_string));
+            Err(format!("choices {} come true, but only one may", numbers.join(" and ")).into())
+        }
     }
 }
 
