@@ -3,9 +3,11 @@
 
 use std::collections::BTreeSet;
 use std::fs;
+use std::io::sink;
 use std::ops::RangeInclusive;
 use std::path::Path;
 
+use netsplit_cli::exit::Exit;
 use netsplit_scenarios::link::fingerprint::Fingerprint;
 use netsplit_scenarios::link::fragment::parse_fragment;
 use netsplit_scenarios::link::{Opened, load};
@@ -19,7 +21,11 @@ use serde_json::Value;
 const DIFFERING: &[(&str, RangeInclusive<usize>)] =
     &[("6e8814a", 1..=24), ("6e8814a", 26..=30), ("6e8814a", 81..=82)];
 
-/// A link, its digest, and the command line's exit code: 1 if a property was violated.
+/// The commits whose `netsplit run` exits with 1 not only on a violated property, but also on an inconsistent history
+/// or a lost write.
+const JUDGING_HISTORIES: [&str; 1] = ["5fd0d547"];
+
+/// A link, its digest, and whether the command line's exit code was 1.
 struct Kept {
     commit: String,
     line: usize,
@@ -65,10 +71,13 @@ fn check(kept: &Kept) -> Result<(), String> {
     let is_listed =
         DIFFERING.iter().any(|(commit, lines)| *commit == kept.commit && lines.contains(&kept.line));
     let (run, warns) = opened(&kept.link)?;
+    let is_broken = if JUDGING_HISTORIES.contains(&kept.commit.as_str()) {
+        netsplit_cli::run(["netsplit", "run", &kept.link], &mut sink(), &mut sink()) == Exit::Violated
+    } else {
+        !run.violations().is_empty()
+    };
     match (run.digest().to_string() == kept.digest, is_listed) {
-        (true, false) if run.violations().is_empty() == kept.broken => {
-            Err("the verdict has changed".to_owned())
-        }
+        (true, false) if is_broken != kept.broken => Err("the verdict has changed".to_owned()),
         (true, true) => Err("it is listed as differing, but is the same".to_owned()),
         (false, false) => Err(format!("the digest is {} instead of {}", run.digest(), kept.digest)),
         (false, true) if !warns => Err("it differs without a warning".to_owned()),

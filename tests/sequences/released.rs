@@ -7,8 +7,11 @@ use serde_json::Value;
 
 use super::finished;
 
-const RELEASED: [&str; 2] =
-    [include_str!("released/b8fffa18.jsonl"), include_str!("released/4766a1a5.jsonl")];
+const RELEASED: [&str; 3] = [
+    include_str!("released/b8fffa18.jsonl"),
+    include_str!("released/4766a1a5.jsonl"),
+    include_str!("released/5fd0d547.jsonl"),
+];
 
 #[test]
 fn every_released_sequence_has_the_same_result_in_each_line() {
@@ -50,16 +53,17 @@ const NEW_DIGESTS: [(usize, &str); 11] = [
 
 #[test]
 fn every_released_sequence_has_its_digest() {
-    for (line, row) in (1..).zip(RELEASED[1].lines()) {
+    let rows = |file: usize| (1..).zip(RELEASED[file].lines()).map(move |(line, row)| (file, line, row));
+    for (file, line, row) in rows(1).chain(rows(2)) {
         let row: Value = serde_json::from_str(row).unwrap();
-        let new = NEW_DIGESTS.iter().find(|(own, _)| *own == line).map(|(_, digest)| *digest);
+        let new = NEW_DIGESTS.iter().find(|(own, _)| file == 1 && *own == line).map(|(_, digest)| *digest);
         // A transcript has no run.
         let Some(digest) = new.or(row["digest"].as_str()).filter(|digest| !digest.is_empty()) else {
             continue;
         };
         let item = parse_fragment(row["link"].as_str().unwrap()).unwrap().take_sequence().unwrap();
         let played = sequence::play(&link::text(&item).unwrap()).unwrap();
-        assert_eq!(finished(&played.record).digest().to_string(), digest, "line {line}");
+        assert_eq!(finished(&played.record).digest().to_string(), digest, "file {file}, line {line}");
     }
 }
 
