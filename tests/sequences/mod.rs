@@ -12,6 +12,7 @@ mod log_model;
 mod meanings;
 mod paper;
 mod promises;
+mod question_tasks;
 mod questions;
 mod quiz;
 mod random;

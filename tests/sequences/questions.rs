@@ -1,7 +1,7 @@
 //! A question gives nothing away, and has all that a student needs.
 
 use netsplit_scenarios::sequence::examples::EXAMPLES;
-use netsplit_scenarios::sequence::{Draft, Verdict};
+use netsplit_scenarios::sequence::{Draft, Verdict, is_task};
 use netsplit_seeds::few;
 use netsplit_view::diagram::Story;
 use netsplit_view::diagram::story::{Aspect, Change};
@@ -10,30 +10,38 @@ use netsplit_view::picture::sequence::Sheet;
 use netsplit_view::picture::strip::{self, StripOptions};
 use rayon::prelude::{IntoParallelIterator, ParallelIterator};
 
+use super::question_tasks::{check_is_true, tasks};
 use super::{random, systems};
 use crate::runs::availability::generated::Dice;
 
 /// The draft of lines that semicolons separate.
-fn draft(text: &str) -> Draft {
+pub(super) fn draft(text: &str) -> Draft {
     let draft = Draft::new(&text.replace("; ", "\n")).unwrap();
     assert_eq!(draft.mistake(), None, "{text}");
     draft
 }
 
 /// Its diagram, and its strip if it has one.
-fn files(draft: &Draft) -> Vec<String> {
+pub(super) fn files(draft: &Draft) -> Vec<String> {
     let mut files = vec![Sheet::of(draft, None, Some("")).unwrap().svg(Theme::Light)];
     let options = StripOptions { theme: Theme::Light, width: 680.0, page: Some("") };
     files.extend(draft.transcript().is_none().then(|| strip::svg(draft, options)));
     files
 }
 
-fn story(draft: &Draft) -> Story {
+pub(super) fn story(draft: &Draft) -> Story {
     Story::of(draft, &[]).unwrap()
 }
 
+/// All text of a picture, as its text alternative has it.
+fn description(svg: &str) -> String {
+    let document = roxmltree::Document::parse(svg).unwrap();
+    let description = document.descendants().find(|node| node.has_tag_name("desc"));
+    description.and_then(|node| node.text()).unwrap().replace('\n', " ")
+}
+
 /// Checks what holds for every question, and returns it.
-fn checked_question(solution: &Draft) -> Draft {
+pub(super) fn checked_question(solution: &Draft) -> Draft {
     let text = solution.text();
     let question = solution.question().unwrap_or_else(|refusal| panic!("{refusal}\n{text}"));
     let drawn = files(&question);
@@ -41,13 +49,21 @@ fn checked_question(solution: &Draft) -> Draft {
     let of_student = Draft::new(question.text()).unwrap().question().unwrap();
     assert_eq!(files(&of_student), drawn, "a student's link shows another picture:\n{text}");
 
+    let tasks = tasks(&question);
+    assert!(!tasks.is_empty(), "students get no task:\n{text}");
+    for task in tasks {
+        let has_task = |file: &String| description(file).to_lowercase().contains(&task.to_lowercase());
+        assert!(drawn.iter().all(has_task), "“{task}” is not drawn:\n{text}");
+    }
+    check_is_true(&question, solution);
+
     let all = [&drawn.concat(), question.text()].concat();
     let mut hidden = vec!["#sequence=", "expect", "impossible", "violat"];
-    hidden.extend(solution.title().filter(|title| !title.ends_with('?')));
+    hidden.extend(solution.title().filter(|title| !is_task(title)));
     for line in solution.steps() {
         let supplied = line.supplied.as_ref().map(|it| &it.sentence);
         hidden.extend(line.sentences.iter().filter(|it| Some(*it) != supplied).map(String::as_str));
-        hidden.extend(line.caption.as_deref().filter(|caption| !caption.ends_with('?')));
+        hidden.extend(line.caption.as_deref().filter(|caption| !is_task(caption)));
     }
     // A question has this legend of its own, and one example has it as a caption.
     hidden.retain(|words| *words != "Each number is the term of an entry.");
@@ -72,7 +88,7 @@ fn check_hidden_outcomes(question: &Draft) {
     let (story, text) = (story(question), question.text());
     let sections = (1..).zip(&story.sections).skip(question.first_step());
     for (_, section) in sections.filter(|(step, _)| !question.shows_outcome(*step)) {
-        let is_allowed = |words: &str| words.ends_with('?') || words.starts_with("From here on");
+        let is_allowed = |words: &str| is_task(words) || words.starts_with("From here on");
         assert!(section.remarks.iter().all(|remark| is_allowed(&remark.text)), "{text}");
         for event in section.events.iter().filter(|it| it.at.time >= question.steps()[0].period[0]) {
             match &event.change {
@@ -179,8 +195,8 @@ fn a_question_has_its_setup_and_no_answer_anywhere_in_its_files() {
         (
             "messages A B; set clocks=vector; A sends m to B as a; \"When?\"; B does b; is a before b?; \"Of course.\"; \
              is the cut after b consistent?; expect the cut after a is consistent",
-            &["Is a before b?", "When?", ">cut<"][..],
-            &["[1,0]", "Yes", "Of course", "future", "not consistent", "cut 2"][..],
+            &["Is a before b?", "When?", ">cut 1<", ">cut 2<"][..],
+            &["[1,0]", "Yes", "Of course", "future", "not consistent"][..],
         ),
         (
             "history; \"Stale.\"; |-Wx1-| |-Rxnil-| |-Rx?-|; expect not sequential",
@@ -267,6 +283,14 @@ fn the_students_text_has_the_setup_on_its_own_lines() {
 fn a_refusal_names_its_line_and_quotes_no_answer() {
     for (text, line, words) in [
         ("raft 3; who can be elected?; S2 is elected; expect S2 leads", 3, "an answer to line 2"),
+        (
+            "paxos 3; \"Which value?\"; S1 prepares; S1 proposes X; impossible: S1 proposes Y; S1 proposes X; expect X is chosen",
+            6,
+            "an answer to line 5",
+        ),
+        ("raft 3; show question; \"Donnez le chef.\"; S1 is elected; expect S1 leads", 3, "“Task:”"),
+        ("raft 3; S1 is elected; \"Le chef\"", 3, "“Task:”"),
+        ("raft 3; S1 is elected; expect S1 leads; \"Who is it?\"", 4, "move this task above"),
         ("raft 3; S1 writes A; expect A is lost", 2, "`impossible:`"),
         ("raft 3; S1 is elected; expetc S1 leads", 3, "a mistake"),
         ("raft 3; can entry 1 of S1 be lost?", 2, "no answer"),

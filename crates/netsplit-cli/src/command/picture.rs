@@ -128,6 +128,18 @@ fn as_asked(arguments: &PictureArguments, draft: Draft, err: &mut dyn Write) -> 
     if arguments.page.is_some() {
         writeln!(err, "netsplit: --page has no effect on a question, whose picture has no link")?;
     }
+    if draft.show().is_question && draft.title().is_some_and(|title| !sequence::is_task(title)) {
+        writeln!(
+            err,
+            "netsplit: the question leaves out the title; if that is a task, begin it with “Task:”"
+        )?;
+    }
+    if arguments.no_caption {
+        writeln!(
+            err,
+            "netsplit: --no-caption has no effect on a question, which needs its task and its settings"
+        )?;
+    }
     Ok(question)
 }
 
@@ -229,7 +241,8 @@ fn page_of_whole(arguments: &PictureArguments, draft: &Draft, err: &mut dyn Writ
     for line in draft.steps().iter().filter(|line| line.verdict == Verdict::NotMet) {
         writeln!(err, "netsplit: line {} does not hold, and the picture says so", line.number)?;
     }
-    Ok((!arguments.no_caption).then(|| page(arguments)))
+    // The task and the settings of a question stand in its caption.
+    Ok((!arguments.no_caption || draft.is_question()).then(|| page(arguments)))
 }
 
 /// The first available of: the requested moment, the link's position, the scenario's `point`, and the end of the run.

@@ -323,6 +323,12 @@ impl Draft {
         matches!(self.kind_of(step), Some(Kind::Action | Kind::Request))
     }
 
+    /// Whether a step runs an action of a script with a value, as `A starts with 600` does.
+    pub fn passes_value(&self, step: usize) -> bool {
+        let Some(Action::Form(form, _)) = self.line(step).map(|line| &line.action) else { return false };
+        form.own.is_some() && form.parts.iter().any(|part| part.is_value())
+    }
+
     /// Whether a step names a withheld message, which then arrives.
     pub fn delivers(&self, step: usize) -> bool {
         self.kind_of(step) == Some(Kind::Delivery)

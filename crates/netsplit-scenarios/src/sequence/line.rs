@@ -57,9 +57,25 @@ pub(super) struct Line {
     /// Whether it begins with `impossible:`.
     pub(super) is_denied: bool,
     pub(super) action: Action,
+    /// If it states an answer, what a question asks in its place.
+    pub(super) task: Option<Task>,
+}
+
+/// What asks for the answer that a line states. It is the same whatever that answer is.
+#[derive(Clone)]
+pub(super) enum Task {
+    /// A question in the reader's language, for a text whose author sets no task.
+    Sentence(String),
+    /// A `?` line that the picture needs for any task, such as one that draws a cut.
+    Line(String),
 }
 
 impl Line {
+    /// Whether it asks, expects or denies something, and so is no part of the setup.
+    pub(super) fn is_inquiry(&self) -> bool {
+        self.is_denied || self.kind().is_some_and(Kind::is_inquiry)
+    }
+
     pub(super) fn kind(&self) -> Option<Kind> {
         match self.action {
             Action::Form(form, _) => Some(form.kind),

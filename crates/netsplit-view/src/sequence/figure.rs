@@ -44,7 +44,9 @@ impl Figure {
                 _ => {}
             }
             let caption = line.caption.iter().filter(|_| line.verdict == Verdict::Holds);
-            figure.notes.extend(caption.map(|caption| TextStyle::Caption.of(caption)));
+            // The captions of a question are its tasks.
+            let style = if draft.is_question() { TextStyle::Strong } else { TextStyle::Caption };
+            figure.notes.extend(caption.map(|caption| style.of(caption)));
         }
         Some(figure)
     }

@@ -40,7 +40,7 @@ pub(super) fn sections(
             keep_stated(draft, step, recorded, messages, unnamed);
             section.events.iter().filter_map(|event| stated(event, start, messages)).collect()
         };
-        remarks.extend(line.caption.iter().map(|caption| TextStyle::Caption.of(caption)));
+        remarks.extend(line.caption.iter().map(|task| TextStyle::Strong.of(task)));
         sections.push(Section {
             text: line.text.clone(),
             is_evident: false,
@@ -50,7 +50,27 @@ pub(super) fn sections(
         });
     }
     drop_open_requests(&mut sections);
+    if let Some(first) = sections.first_mut() {
+        let is_default = |it: &Event| it.at.time < start && is_details(it);
+        first.events.retain(|it| !is_default(it) || !is_set_by_line(draft, recorded, it.node, start));
+    }
     sections
+}
+
+fn is_details(event: &Event) -> bool {
+    matches!(event.change, Change::Shows(Aspect::Details, _))
+}
+
+/// Whether a line such as `A starts with 600` replaces the state in which a script's server begins. Such a line is the
+/// first to change that state, has a value, and sends nothing.
+fn is_set_by_line(draft: &Draft, recorded: &[Section], server: NodeId, start: SimTime) -> bool {
+    let changes = |it: &Event| it.node == server && is_details(it);
+    let sends = |it: &Event| matches!(it.change, Change::Sends(_) | Change::Receives(_));
+    let has = |section: &Section, is_wanted: &dyn Fn(&Event) -> bool| {
+        section.events.iter().any(|it| it.at.time >= start && is_wanted(it))
+    };
+    let first = (1..).zip(recorded).find(|(_, section)| has(section, &changes));
+    first.is_some_and(|(step, section)| draft.passes_value(step) && !has(section, &sends))
 }
 
 /// Whether it is a message, a part of a server's state or a client's request, and so no conclusion.

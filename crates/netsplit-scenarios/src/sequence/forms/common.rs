@@ -4,13 +4,13 @@ use netsplit_sim::describe::sequence_facts::Clocks;
 use netsplit_sim::id::{OrderName, TimerName};
 use netsplit_sim::intervention::CrashKind;
 use netsplit_sim::run::Status::{Crashed, Paused, Up};
-use netsplit_words::word;
+use netsplit_words::{say, word};
 
 use super::Part::{
     Client, ClockOffset, Index, Is, KeyToDelete, KeyToRead, Message, NewValue, Optional, Order, Phrase,
     Property, Receiver, Servers, Sides, Subject, Time, Timer, Value, Values,
 };
-use super::{ANSWERED, Announces, Asks, CLOCK_IS, Clauses, Form, Kind, Needs};
+use super::{ANSWERED, Announces, Asks, CLOCK_IS, Clauses, Form, Kind, Needs, Topic};
 use crate::sequence::line::{Fault, UpTo};
 use crate::sequence::offers::Entry;
 
@@ -240,6 +240,7 @@ pub(super) const FORMS: &[Form] = &[
         parts: &[Phrase("expect"), Subject, Phrase("leads/is leader/is the leader")],
         needs: Needs::Leaders,
         asks: Asks::Role,
+        task: Some(whether_it_leads),
         example: "expect S1 leads",
         help: word!("The server believes that it leads."),
         cues: "lead",
@@ -250,6 +251,7 @@ pub(super) const FORMS: &[Form] = &[
         parts: &[Phrase("expect"), Subject, Phrase("does not lead/is not leader/is not the leader")],
         needs: Needs::Leaders,
         asks: Asks::Role,
+        task: Some(whether_it_leads),
         example: "expect S2 does not lead",
         help: word!("The server does not believe that it leads."),
         cues: "not lead/not be lead/no longer lead/is follower/be follower",
@@ -260,6 +262,7 @@ pub(super) const FORMS: &[Form] = &[
         parts: &[Phrase("expect"), Subject, Phrase("has"), Values],
         needs: Needs::Contents,
         asks: Asks::Contents,
+        task: Some(|it| say!("What does {server} store now?", server = it.server)),
         example: "expect S2 has A",
         help: word!(
             "The server stores exactly these values. A log counts whole, and in its order. For none, write “nothing”."
@@ -272,6 +275,7 @@ pub(super) const FORMS: &[Form] = &[
         parts: &[Phrase("expect"), Value, Is, Phrase("committed")],
         needs: Needs::Leader,
         asks: Asks::Contents,
+        task: Some(|it| say!("Has {value} been committed?", value = it.item)),
         example: "expect A is committed",
         help: word!("Some server has counted this value as committed, at any time."),
         cues: "commit/uncommitted/chosen/decid",
@@ -281,6 +285,7 @@ pub(super) const FORMS: &[Form] = &[
     Form {
         parts: &[Phrase("expect"), Phrase("entry/index"), Index, Is, Phrase("committed")],
         needs: Needs::Leader,
+        task: Some(|it| say!("Has entry {index} been committed?", index = it.item)),
         example: "expect entry 1 is committed",
         help: word!("Some server has counted an entry with this index as committed, at any time."),
         cues: "entry commit/index commit/commit entry/commit index/slot chosen",
@@ -291,6 +296,7 @@ pub(super) const FORMS: &[Form] = &[
         parts: &[Phrase("expect"), Subject, Phrase("knows"), Optional("that"), Value, Phrase("is committed")],
         needs: Needs::Leader,
         asks: Asks::Contents,
+        task: Some(whether_it_knows),
         example: "expect S1 knows A is committed",
         help: word!("This server counts the value as committed now."),
         cues: "know commit/know chosen",
@@ -308,6 +314,7 @@ pub(super) const FORMS: &[Form] = &[
         ],
         needs: Needs::Leader,
         asks: Asks::Contents,
+        task: Some(whether_it_knows),
         example: "expect S2 does not know A is committed",
         help: word!("This server does not count the value as committed now."),
         cues: "not know commit/not know chosen",
@@ -319,6 +326,7 @@ pub(super) const FORMS: &[Form] = &[
         kind: Kind::Expectation(Announces::ReadResult),
         needs: Needs::EarlierRead,
         asks: Asks::Read,
+        task: Some(|_| say!("What does the last read return?").to_owned()),
         example: "expect the read returns A",
         help: word!("The last read has this answer."),
         cues: "return/read return/read gets/read gives/read sees/read is/sees/result",
@@ -329,6 +337,7 @@ pub(super) const FORMS: &[Form] = &[
         parts: &[Phrase("expect"), Phrase("the read"), Is, Phrase(ANSWERED)],
         needs: Needs::EarlierRead,
         asks: Asks::Read,
+        task: Some(|_| say!("Has the last read succeeded?").to_owned()),
         example: "expect the read is answered",
         help: word!("The last read has succeeded."),
         cues: "read succe/read fail/read is success/read is refus/read is reject/read time out",
@@ -339,6 +348,7 @@ pub(super) const FORMS: &[Form] = &[
         parts: &[Phrase("expect"), Phrase("the write"), Is, Phrase(ANSWERED)],
         needs: Needs::EarlierWrite,
         asks: Asks::Write,
+        task: Some(|_| say!("Has the last write succeeded?").to_owned()),
         example: "expect the write is answered",
         help: word!("The last write has succeeded."),
         cues: "write succe/write fail/write is success/write is refus/write is reject/write time out",
@@ -350,6 +360,7 @@ pub(super) const FORMS: &[Form] = &[
         kind: Kind::Expectation(Announces::Loss),
         needs: Needs::Contents,
         asks: Asks::Contents,
+        task: Some(|it| say!("Is {value} lost now?", value = it.item)),
         example: "expect A is not lost",
         help: word!(
             "A value is lost if no server has it or a write that overwrote it, not even a server that is down."
@@ -360,6 +371,7 @@ pub(super) const FORMS: &[Form] = &[
     Form {
         parts: &[Phrase("expect"), Property, Is, Phrase("violated")],
         kind: Kind::Expectation(Announces::Violation),
+        task: Some(|it| say!("Has the property “{property}” held so far?", property = it.item)),
         example: "expect PROPERTY is not violated",
         help: word!("Checks a property of the protocol, from the start up to this line."),
         cues: "violat/broken",
@@ -445,3 +457,11 @@ const REQUEST: Form = Form {
 };
 const REPLICATION: Form = Form { clauses: Clauses::Followers, needs: Needs::Leader, ..Form::PLAIN };
 pub(super) const EXPECTATION: Form = Form { kind: Kind::Expectation(Announces::Nothing), ..Form::PLAIN };
+
+fn whether_it_leads(topic: &Topic) -> String {
+    say!("Does {server} now believe that it leads?", server = topic.server)
+}
+
+fn whether_it_knows(topic: &Topic) -> String {
+    say!("Does {server} now count {value} as committed?", server = topic.server, value = topic.item)
+}

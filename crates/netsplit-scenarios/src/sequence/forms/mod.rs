@@ -33,6 +33,8 @@ pub(super) struct Form {
     pub(super) needs: Needs,
     /// What it is about, if it is a question or an expectation.
     pub(super) asks: Asks,
+    /// If it is an expectation, the question that it answers.
+    pub(super) task: Option<fn(&Topic) -> String>,
     /// A line of this form. [`help`](super::help) fills in its placeholders.
     pub(super) example: &'static str,
     /// What it does, in English.
@@ -45,6 +47,14 @@ pub(super) struct Form {
     pub(super) play: fn(&mut Player<'_>, &Arguments) -> Attempt,
     /// The function of a script that defines it.
     pub(super) own: Option<&'static OwnLine>,
+}
+
+/// What an expectation is about, without what it expects.
+pub(super) struct Topic {
+    /// The name of its subject.
+    pub(super) server: String,
+    /// Its value, index, property or field.
+    pub(super) item: String,
 }
 
 /// Fixed words, or a blank. Each blank names the field of [`Arguments`] that it fills.
@@ -217,6 +227,7 @@ impl Form {
         kind: Kind::Action,
         needs: Needs::Nothing,
         asks: Asks::Anything,
+        task: None,
         example: "",
         help: "",
         cues: "",

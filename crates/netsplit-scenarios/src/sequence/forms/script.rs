@@ -1,6 +1,6 @@
 //! The forms that every script adds.
 
-use netsplit_words::word;
+use netsplit_words::{say, word};
 
 use super::Part::{Carried, Field, Is, Optional, OwnWords, Phrase, Receiver, Role, Sender, Subject};
 use super::common::EXPECTATION;
@@ -32,6 +32,7 @@ pub(super) const FORMS: &[Form] = &[
     },
     Form {
         parts: &[Phrase("expect"), Subject, Is, Role],
+        task: Some(|it| say!("Which role does {server} have now?", server = it.server)),
         example: "expect S1 is ROLE",
         help: word!("The server has this role."),
         play: |player, line| player.expect_role(line.server, &line.words.concat(), line.is_true),
@@ -39,6 +40,7 @@ pub(super) const FORMS: &[Form] = &[
     },
     Form {
         parts: &[Phrase("expect"), Subject, Field, Is, OwnWords],
+        task: Some(|it| say!("What is “{field}” at {server} now?", field = it.item, server = it.server)),
         example: "expect S1's FIELD is ITEMS",
         help: word!("Checks a variable of the server's script. “nothing” stands for none."),
         play: |player, line| {

@@ -9,7 +9,7 @@ use super::words::{Read, Words};
 use crate::registry::presets;
 use crate::sequence::Mistake;
 use crate::sequence::forms::{Form, Kind, Needs, Part};
-use crate::sequence::line::{Action, Line};
+use crate::sequence::line::{Action, Line, Task};
 
 /// What begins a line that is only tried.
 pub(super) const DENIAL: &str = "impossible :";
@@ -56,12 +56,14 @@ impl Reader {
         }
         self.warnings.extend(self.doubt(&arguments).map(|doubt| (words.number, doubt)));
         self.waited = self.waited + arguments.time;
+        let is_denied = words.clone().eat(DENIAL);
         Ok(Line {
+            task: self.task(form, &arguments, is_denied).map(Task::Sentence),
             number: words.number,
             end: words.number,
             text: words.text.to_owned(),
             caption: None,
-            is_denied: words.clone().eat(DENIAL),
+            is_denied,
             action: Action::Form(form, arguments),
         })
     }

@@ -51,6 +51,7 @@ impl Reader {
             lines,
         };
         self.lines.push(Line {
+            task: None,
             number,
             end: table.last_line,
             text: table.text(),

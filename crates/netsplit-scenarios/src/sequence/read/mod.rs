@@ -16,6 +16,7 @@ mod script_advice;
 pub(super) mod show;
 pub(super) mod system;
 mod table;
+mod tasks;
 pub(super) mod words;
 
 use std::borrow::Cow;

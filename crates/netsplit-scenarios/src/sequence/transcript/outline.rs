@@ -97,6 +97,7 @@ impl Outline {
             caption: None,
             is_denied: false,
             action: Action::Stated(kind),
+            task: None,
         });
         Ok(self.results.push_mut(LineResult {
             number,

@@ -5,7 +5,10 @@ use netsplit_words::say;
 use super::orders::{ORDERS, Order};
 use super::statement::{Grammar, label};
 use super::{EventId, EventKind, Execution};
+use crate::sequence::line::Task;
 use crate::sequence::read::words::{QUOTES, Read, Words};
+
+const CUT: &str = "the cut/cut";
 
 /// Something that is so or not.
 pub(super) enum Claim {
@@ -55,6 +58,31 @@ impl Execution {
         words.end().map(|()| inquiry)
     }
 
+    /// What a question asks in the place of the `expect` line with this claim and these words.
+    pub(super) fn task(&self, claim: &Claim, mut words: Words<'_>) -> Read<Task> {
+        Ok(Task::Sentence(match claim {
+            Claim::Consistent(_) => {
+                words.eat("expect");
+                let rest = words.unread();
+                words.eat(CUT);
+                self.frontier(&mut words)?;
+                let cut = rest[..rest.len() - words.unread().len()].trim_end();
+                return Ok(Task::Line(format!("is {cut} consistent?")));
+            }
+            Claim::Before(one, other) | Claim::Concurrent(one, other) => {
+                // The order in which the line names them is its answer.
+                let [one, other] = [one, other].map(|event| self.name(*event));
+                let (one, other) = if one < other { (one, other) } else { (other, one) };
+                say!("Does {one} happen before {other}, after it, or neither?", one, other)
+            }
+            Claim::At(event, time) if time.len() == 1 => {
+                say!("What is the Lamport time of {name}?", name = self.name(*event))
+            }
+            Claim::At(event, _) => say!("What is the vector time of {name}?", name = self.name(*event)),
+            Claim::Violated(_) => say!("Which of FIFO, causal and total order hold?").to_owned(),
+        }))
+    }
+
     /// A claim, and whether it is affirmed. In a question, the verb has come first.
     fn claim(&self, words: &mut Words<'_>, has_verb: bool) -> Read<(Claim, bool)> {
         let verb = |words: &mut Words<'_>| {
@@ -63,7 +91,7 @@ impl Execution {
             }
             Ok(!words.eat("not"))
         };
-        if words.eat("the cut/cut") {
+        if words.eat(CUT) {
             let frontier = self.frontier(words)?;
             let is_true = verb(words)?;
             let is_inconsistent = words.eat("inconsistent");

@@ -8,7 +8,7 @@ use netsplit_sim::describe::notation::Names;
 use netsplit_sim::id::Link;
 use netsplit_words::say;
 
-use super::inquiry::is_inquiry;
+use super::inquiry::{Inquiry, is_inquiry};
 use super::statement::{Grammar, Heading, Receiving, Sending, Statement, link};
 use super::{Entry, Event, EventId, EventKind, Execution, Fate, Message, ProcessId};
 use crate::registry::textbooks;
@@ -126,6 +126,9 @@ impl Recorder {
         let kind =
             if words.clone().eat("expect") { Kind::Expectation(Announces::Nothing) } else { Kind::Question };
         self.execution.answer(&inquiry, outline.add(words.number, words.text, kind)?);
+        if let (Inquiry::Expect(claim, _), Some(line)) = (&inquiry, outline.lines.last_mut()) {
+            line.task = Some(self.execution.task(claim, words.clone())?);
+        }
         Ok(())
     }
 

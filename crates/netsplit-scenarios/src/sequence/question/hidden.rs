@@ -1,0 +1,63 @@
+//! Finds the outcomes and the lines that would give an answer away.
+
+use crate::sequence::forms::{Asks, Clauses, Form, Kind, Part};
+use crate::sequence::line::{Action, Arguments, Line, Plan};
+
+/// The first line of the setup that answers an inquiry above it, and that inquiry.
+pub(super) fn first_spoiler(lines: &[Line]) -> Option<[&Line; 2]> {
+    let mut setup = lines.iter().enumerate().filter(|(_, line)| !line.is_inquiry());
+    setup.find_map(|(place, line)| Some([line, lines[..place].iter().rfind(|above| answers(line, above))?]))
+}
+
+/// A line of the setup cannot be hidden, and says that it can happen. So `S2 is elected` answers
+/// `who can be elected?`, and `P2 proposes X` answers `impossible: P2 proposes Y`.
+fn answers(line: &Line, inquiry: &Line) -> bool {
+    let (Action::Form(form, _), Action::Form(asked, _)) = (&line.action, &inquiry.action) else {
+        return false;
+    };
+    // The forms of one action differ in their blanks, as `prepares` and `prepares 2` do.
+    let verb = |form: &Form| form.parts.iter().copied().find(|part| !part.is_blank());
+    asked.asks == Asks::Candidates && form.clauses == Clauses::Voters
+        || inquiry.is_denied && verb(form) == verb(asked)
+}
+
+/// The number of the first line whose outcome is hidden. If a text does not say what it asks, that could be anything.
+pub(super) fn first_outcome(plan: &Plan, about: Option<usize>) -> usize {
+    let inquiries = plan.lines.iter().enumerate().filter(|(_, line)| line.is_inquiry());
+    let firsts = inquiries.map(|(place, line)| first_telling(plan, &plan.lines[..place], line));
+    firsts.map(|first| first.map_or(1, |line| line.number)).chain(about).min().unwrap_or(1)
+}
+
+/// The first line whose outcome could state the answer to an inquiry; `None` if any could.
+fn first_telling<'a>(plan: &Plan, above: &'a [Line], inquiry: &'a Line) -> Option<&'a Line> {
+    let Action::Form(form, asked) = &inquiry.action else { return None };
+    let setup = || above.iter().filter(|line| !line.is_inquiry());
+    let request = |line: &Line| line.of_kind(Kind::Request).map(|it| it.operation);
+    let is_write = |line: &&Line| request(line).is_some_and(|it| !it.is_read());
+    match form.asks {
+        _ if inquiry.is_denied && !form.kind.is_inquiry() => Some(inquiry),
+        Asks::Candidates => Some(inquiry),
+        // Nothing says what the actions of a script change.
+        _ if plan.code.is_some() => None,
+        Asks::Anything => None,
+        // With typed logs, the servers have roles and entries before any line.
+        Asks::Role | Asks::Contents if plan.typed_logs().is_some() => None,
+        Asks::Role => setup().find(|line| may_promote(line, asked)),
+        Asks::Contents => setup().find(is_write),
+        Asks::Write => setup().rfind(is_write),
+        Asks::Read => {
+            let read = setup().rfind(|line| request(line).is_some_and(|it| it.is_read()))?;
+            let key = request(read)?.key;
+            let is_source =
+                |line: &&Line| line.number < read.number && request(line).is_some_and(|it| it.key == key);
+            setup().filter(is_write).rfind(is_source)
+        }
+    }
+}
+
+/// Whether a line could make this server a leader: it is about that server, or leaves the choice to the protocol.
+fn may_promote(line: &Line, asked: &Arguments) -> bool {
+    let Action::Form(form, own) = &line.action else { return false };
+    matches!(form.kind, Kind::Wait | Kind::Order)
+        || form.parts.contains(&Part::Subject) && own.server == asked.server
+}
