@@ -86,14 +86,26 @@ impl Image {
     }
 }
 
+/// A div, which Quarto numbers if its id begins like `fig-` or `lst-`. Its last paragraph is the caption.
+fn float(id: &str, image: String, caption: Option<String>) -> Vec<String> {
+    let mut lines = vec![format!("::: {{#{id}}}"), image];
+    lines.extend(caption.into_iter().flat_map(|caption| [String::new(), caption]));
+    lines.push(":::".to_owned());
+    lines
+}
+
 /// The title, and the lines that say what happens.
 fn alternative(draft: &Draft) -> String {
-    let says_something =
-        |line: &&str| !line.is_empty() && !line.starts_with(['#', '"', '“']) && !line.starts_with("show ");
+    // The captions of a question are its tasks.
+    let is_remark = |line: &str| line.starts_with(['"', '“']) && !draft.is_question();
+    let says_something = |line: &&str| !line.is_empty() && !is_remark(line) && !line.starts_with("show ");
     let end = draft.code_line().map_or(usize::MAX, |line| line - 1);
     let lines = draft.text().lines().take(end).map(|line| line.split('#').next().unwrap_or_default().trim());
     let lines = Vec::from_iter(lines.filter(says_something)).join("; ");
-    let all = draft.title().map_or(lines.clone(), |title| format!("{title}: {lines}"));
+    let all = draft
+        .title()
+        .filter(|_| !draft.is_question())
+        .map_or(lines.clone(), |title| format!("{title}: {lines}"));
     match all.char_indices().nth(LONGEST_ALTERNATIVE) {
         Some((end, _)) => [&all[..end], "…"].concat(),
         None => all,

@@ -3,10 +3,10 @@
 use std::io::Write;
 use std::path::Path;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Error, Result, anyhow, bail};
 use netsplit_scenarios::document::limits;
 use netsplit_scenarios::input::text;
-use netsplit_scenarios::sequence::link;
+use netsplit_scenarios::sequence::{Mistake, is_task, link};
 
 use super::{check_figures, picture};
 use crate::arguments::{Kind, PictureArguments};
@@ -30,18 +30,24 @@ pub(super) fn write(arguments: &PictureArguments, target: &Path, err: &mut dyn W
     }
     let source = Path::new(arguments.what.trim());
     let written = files::read_text(source, None).with_context(|| source.display().to_string())?;
-    let figures = fences::find(source, &text::clean(&written));
+    let markdown = text::clean(&written);
+    let mut figures = fences::find(source, &markdown);
+    if arguments.question {
+        figures.refuse_strays(&markdown);
+    }
     if let Some(exit) = check_figures::report(source, &figures, err)? {
         writeln!(err, "netsplit: a figure fails or is not checked, so nothing was written")?;
         return Ok(exit);
     }
     let lines = Lines::of(&written);
+    let tool = SiteTool::of([source, target], &written, &figures.fences);
     let mut pictures = Vec::new();
     let mut replacements = Vec::new();
-    for (fence, number) in figures.fences.iter().zip(1..) {
+    for (fence, number) in figures.fences.iter_mut().zip(1..) {
         let name = picture_name(target, number);
         let mut remarks = Vec::new();
-        let (svg, image) = drawn(arguments, fence, &name, &mut remarks)?;
+        let (svg, image) =
+            drawn(arguments, fence, &name, &mut remarks).map_err(|error| placed(error, source, fence))?;
         for remark in String::from_utf8_lossy(&remarks).lines() {
             writeln!(
                 err,
@@ -66,14 +72,23 @@ fn useless_option(arguments: &PictureArguments) -> Option<&'static str> {
         .or(others.into_iter().find_map(|(name, is_given)| is_given.then_some(name)))
 }
 
-/// The picture of a fence, and how the document refers to it.
+/// Gives a mistake in a fence the number of its line in the document.
+fn placed(error: Error, source: &Path, fence: &Fence) -> Error {
+    match error.downcast::<Mistake>() {
+        Ok(mistake) => anyhow!("{}:{}: {}", source.display(), fence.offset + mistake.line, mistake.problem),
+        Err(other) => other,
+    }
+}
+
+/// The picture of a fence, and how the document refers to it. The fence of a question loses a caption that sets no task.
 fn drawn(
     arguments: &PictureArguments,
-    fence: &Fence,
+    fence: &mut Fence,
     name: &str,
     err: &mut dyn Write,
 ) -> Result<(String, Image)> {
     let (svg, draft) = picture::of_figure(arguments, &fence.text, err)?;
+    fence.label.caption.take_if(|caption| draft.is_question() && !is_task(caption));
     let fragment = link::fragment(draft.text(), None);
     let is_linked = !draft.is_question() && !arguments.no_caption && fragment.len() <= limits::FRAGMENT_BYTES;
     let page = arguments.page.as_deref().filter(|_| is_linked);

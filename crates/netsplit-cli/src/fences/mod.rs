@@ -13,6 +13,7 @@ mod html;
 mod line;
 mod opening;
 mod options;
+mod strays;
 
 use std::ops::Range;
 use std::path::Path;

@@ -11,18 +11,18 @@ use crate::shell::{Called, empty_folder, netsplit};
 const FIGURE: &str = "messages A B\n\"Zoë’s <b>*clock*</b> [1] & $x$\"\nset clocks=vector\nA sends m to B\nexpect send m is at 1";
 
 /// A new folder with `notes.md`.
-fn folder(name: &str, notes: &[u8]) -> PathBuf {
+pub(crate) fn folder(name: &str, notes: &[u8]) -> PathBuf {
     let folder = empty_folder(&format!("document-{name}"));
     fs::write(folder.join("notes.md"), notes).unwrap();
     folder
 }
 
-fn built(folder: &Path, out: &str, options: &[&str]) -> Called {
+pub(crate) fn built(folder: &Path, out: &str, options: &[&str]) -> Called {
     let [input, out] = ["notes.md", out].map(|name| folder.join(name).display().to_string());
     netsplit(&[&["picture", &input, "--out", &out], options].concat())
 }
 
-fn text(folder: &Path, name: &str) -> String {
+pub(crate) fn text(folder: &Path, name: &str) -> String {
     fs::read_to_string(folder.join(name)).unwrap()
 }
 

@@ -11,6 +11,7 @@ mod documents;
 mod drawing;
 mod errors;
 mod evidence;
+mod exams;
 mod exploring;
 mod exporting;
 mod fences;

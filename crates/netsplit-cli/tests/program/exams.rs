@@ -1,0 +1,63 @@
+//! The students' copy of a Markdown document, which `picture --question` writes.
+
+use std::fs;
+
+use crate::documents::{built, folder, text};
+
+#[test]
+fn an_exam_is_not_written_while_a_sequence_in_it_is_no_figure() {
+    let figure = "```netsplit\nraft 3\nwho can be elected?\n```\n\n";
+    for (stray, line) in [
+        ("Q1.\n\n    ```netsplit\n    raft 3\n    S1 is elected\n    expect S1 leads\n    ```\n", 9),
+        ("<!--\n```netsplit\nraft 3\nS1 is elected\n```\n-->\n", 8),
+        ("{{< highlight netsplit >}}\nmessages A B\nA does a\n{{< /highlight >}}\n", 7),
+        ("{% highlight text %}\nquorums 3\nset r=1\n\nS1 reads\n{% endhighlight %}\n", 7),
+        ("```text\nraft 3\nS1 is electd\nexpect S1 leads\n```\n", 7),
+        ("% history\n% P1: W(x)a\n", 6),
+        ("<!-- expect S1 leads -->\n", 6),
+    ] {
+        let folder = folder("strays", [figure, stray].concat().as_bytes());
+        let called = built(&folder, "exam.md", &["--question"]);
+        let is_named =
+            (line..line + 3).any(|line| called.err.contains(&format!("notes.md:{line}: this looks like")));
+        assert!(called.code == 2 && is_named, "{stray}: {called:?}");
+        assert_eq!(fs::read_dir(&folder).unwrap().count(), 1);
+        assert_eq!(built(&folder, "solution.md", &["--solution"]).code, 0, "{stray}");
+    }
+    let prose = "Raft elects a leader.\nPaxos does not\n\nhistory\n\nWhat do you\nexpect the leader to do?\n";
+    assert_eq!(
+        built(&folder("prose", [figure, prose].concat().as_bytes()), "exam.md", &["--question"]).code,
+        0
+    );
+}
+
+#[test]
+fn a_question_keeps_the_caption_of_its_fence_only_if_that_sets_a_task() {
+    let openings: [fn(&str) -> String; 3] = [
+        |caption| format!("```{{code-block}} netsplit\n:caption: {caption}"),
+        |caption| format!("```{{.netsplit caption=\"{caption}\"}}"),
+        |caption| format!("```netsplit title=\"{caption}\""),
+    ];
+    for opening in openings {
+        for (caption, is_kept) in [("Answer: S1 wins", false), ("Who wins?", true)] {
+            let notes = format!("{}\nraft 3\nS1 stands\nexpect S1 leads\n```\n", opening(caption));
+            let folder = folder("captions", notes.as_bytes());
+            for (option, is_kept) in [("--question", is_kept), ("--solution", true)] {
+                assert_eq!(built(&folder, "out.md", &[option]).code, 0);
+                assert_eq!(text(&folder, "out.md").contains(caption), is_kept, "{option}: {notes}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_question_without_a_caption_still_has_its_task_and_its_settings() {
+    let folder = folder(
+        "uncaptioned",
+        "```netsplit\nquorums 3\n\"Who has A?\"\nset w=1\nS1 writes A\n```\n".as_bytes(),
+    );
+    assert_eq!(built(&folder, "exam.md", &["--question", "--no-caption"]).code, 0);
+    let svg = text(&folder, "exam-1.svg");
+    assert!(text(&folder, "exam.md").contains("Who has A?"), "the text alternative lacks the task");
+    assert!(svg.contains("Who has A?</text>") && svg.contains("set w=1"), "{svg}");
+}
