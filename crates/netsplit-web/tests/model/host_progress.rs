@@ -166,6 +166,16 @@ fn the_data_of_a_released_package_opens_whole() {
 }
 
 #[test]
+fn released_work_of_a_host_opens_in_a_lesson_that_arrives_later() {
+    let stored: Value = serde_json::from_str(include_str!("../../../../tests/saved_work/65e1c6b/scorm.json"))
+        .expect("it is JSON");
+    let mut visit = Visit::new("", "?embed=1", &json!({ "work": stored["cmi.suspend_data"] }));
+    let link = link_to(include_str!("../../../../tests/saved_work/65e1c6b/lesson.md")) + "&student=s01";
+    crate::browser::Browser::default().send(&mut visit.model, Msg::Open(link, Origin::Host));
+    assert!(answers(&visit.model)[0].starts_with("Any two majorities"));
+}
+
+#[test]
 fn a_package_with_a_corrected_title_opens_the_work_on_the_one_before() {
     let text = asking(&["Why?"]);
     let mut first = Visit::new(&link_to(&text), SCORM, &Value::Null);

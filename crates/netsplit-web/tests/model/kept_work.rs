@@ -2,6 +2,7 @@
 
 use netsplit_web::browser::Storage;
 use netsplit_web::state::model::Model;
+use netsplit_web::state::model::sequence::SequenceChange;
 use netsplit_web::state::model::teaching::change::LessonChange;
 use netsplit_web::state::model::teaching::not_kept::NotKept;
 use netsplit_web::state::msg::{Msg, Origin};
@@ -132,6 +133,84 @@ fn work_survives_a_new_title_but_goes_to_no_other_student_or_lesson() {
         asking(&["How?"]).replace("A leader alone", "Week 4").replace("say = \"One\"", "say = \"None\"");
     let other = browser.open(&link_to(&other));
     assert_eq!((learning(&other).step(), learning(&other).points().0), (0, 0));
+}
+
+/// A lesson of one paragraph and one question.
+fn homework(title: &str, scenario: &str, prose: &str, ask: &str) -> String {
+    let front =
+        format!("title = '{title}'\nsummary = 'Homework.'\ntopic = 'Homework'\nlevel = 1\nminutes = 5");
+    link_to(&format!(
+        "+++\n{front}\nscenario = '{scenario}'\n+++\n\n## Task\n\n{prose}\n\n```question\nask = '{ask}'\n```"
+    ))
+}
+
+#[test]
+fn lessons_with_the_same_title_keep_their_work_apart() {
+    let first = homework("Homework 1", "raft/playground", "Watch the leader.", "Why?");
+    for second in [
+        homework("Homework 1", "gossip/some-never-hear", "Watch the news.", "Why?"),
+        homework("Homework 1", "raft/playground", "Watch the leader.", "How?"),
+    ] {
+        let browser = Browser::default();
+        let mut tab = browser.open(&first);
+        answer(&mut tab, 0, "First.");
+        tab.keep_work(&browser, false);
+        let mut tab = browser.open(&second);
+        assert_eq!(answers(&tab), [""]);
+        answer(&mut tab, 0, "Second.");
+        browser.send(&mut tab, Msg::Lesson(LessonChange::StartAgain));
+        assert_eq!(answers(&browser.open(&first)), ["First."]);
+        assert_eq!(answers(&browser.open(&second)), [""]);
+    }
+}
+
+#[test]
+fn a_lesson_gets_no_answer_from_another_that_asks_the_same() {
+    let ask = "Explain what you saw.";
+    for (title, scenario, prose, expected) in [
+        ("Week 4", "raft/playground", "Watch.", ""),
+        ("Gossip", "gossip/some-never-hear", "Watch.", ""),
+        ("Elections", "raft/playground", "Crash the leader.", ""),
+        ("Week 3: Raft", "raft/playground", "Watch.", "Mine."),
+    ] {
+        let browser = Browser::default();
+        let mut tab = browser.open(&homework("Week 3", "raft/playground", "Watch.", ask));
+        answer(&mut tab, 0, "Mine.");
+        tab.keep_work(&browser, false);
+        assert_eq!(answers(&browser.open(&homework(title, scenario, prose, ask))), [expected], "{title}");
+    }
+}
+
+#[test]
+fn work_follows_a_lesson_through_its_edits_and_back() {
+    let browser = Browser::default();
+    let visit = |questions: &[&str], question, text: &str| {
+        let mut tab = browser.open(&link_to(&asking(questions)));
+        answer(&mut tab, question, text);
+        tab.keep_work(&browser, false);
+        answers(&tab).join("|")
+    };
+    visit(&["A?", "B?", "C?"], 0, "Early.");
+    assert_eq!(visit(&["A?", "B?"], 0, "Late."), "Late.|");
+    assert_eq!(visit(&["A?", "B?", "D?"], 1, "Mine."), "Late.|Mine.|");
+    assert_eq!(visit(&["A?", "B?"], 0, "Last."), "Last.|Mine.");
+}
+
+#[test]
+fn after_a_reload_the_sequence_is_the_users_own() {
+    let text = "raft 3\nS2 is elected\nS2 crashes";
+    let browser = Browser::default();
+    let mut tab = browser.open(&netsplit_scenarios::sequence::link::fragment(text, Some(3)));
+    browser.send(&mut tab, Msg::Sequence(SequenceChange::LetItRun));
+    let shown_after = |link: &str| {
+        let mut tab = browser.open(link);
+        browser.send(&mut tab, Msg::LastSequence);
+        tab.sequence().map(|it| it.text().to_owned())
+    };
+    assert_eq!(shown_after(&tab.shared()).as_deref(), Some(text));
+    let draft = "raft 3\nS3 is elected";
+    browser.set("netsplit-sequences", &serde_json::json!([[draft, ""]]).to_string());
+    assert_eq!(shown_after("").as_deref(), Some(draft));
 }
 
 #[test]

@@ -39,13 +39,23 @@ impl Model {
         Ok(Some(self.open_text(text, line_or_start(line), Origin::Inside)))
     }
 
-    /// Opens the sequence that was shown last, or else an example.
+    /// Opens the sequence that was shown last. After a reload, that is the one that the run was made from, or the
+    /// latest draft. A user who has none gets an example.
     pub(crate) fn open_last_sequence(&mut self) -> Result<Effects, Missing> {
-        let Some(Version { text, cursor }) = self.sequence.as_ref().map(|last| last.current.clone()) else {
-            return needs(examples::FIRST)
-                .map(|()| self.open_sequence(examples::FIRST, None, Origin::Inside));
-        };
-        sequence::needs(&text).map(|()| self.open_text(&text, |_| cursor, Origin::Inside))
+        if let Some(Version { text, cursor }) = self.sequence.as_ref().map(|last| last.current.clone()) {
+            return sequence::needs(&text).map(|()| self.open_text(&text, |_| cursor, Origin::Inside));
+        }
+        if self.session().opened().scenario.extension.sequence.is_some() {
+            return self.back_to_sequence();
+        }
+        match self.storing.last_sequence.clone().filter(|text| !text.is_empty()) {
+            Some(text) => {
+                sequence::needs(&text).map(|()| self.open_text(&text, line_or_start(None), Origin::Inside))
+            }
+            None => {
+                needs(examples::FIRST).map(|()| self.open_sequence(examples::FIRST, None, Origin::Inside))
+            }
+        }
     }
 
     /// Opens the sequence that the run was made from, at the line after which it opens.

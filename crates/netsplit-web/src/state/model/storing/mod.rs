@@ -14,6 +14,7 @@ use netsplit_words::say;
 
 use super::{Effects, Model};
 use crate::browser::Storage;
+use crate::state::drafts::{SEQUENCES, StoredDrafts};
 
 /// What has been stored or restored so far.
 #[derive(Default)]
@@ -25,6 +26,8 @@ pub(super) struct Storing {
     /// How many of the model's solutions have been stored.
     solutions: usize,
     figure: Option<figure::Edit>,
+    /// The sequence that was edited last before this visit, or an empty text; `None` until it has been looked for.
+    pub(super) last_sequence: Option<String>,
     /// Whether the last attempt to store failed.
     pub(super) has_failed: bool,
 }
@@ -37,8 +40,14 @@ impl Model {
     /// Takes in what is stored for the lesson, exercise or figure that is open, and stores what has changed.
     /// `has_changed` says that another tab wrote something.
     pub fn keep_work(&mut self, storage: &dyn Storage, has_changed: bool) -> Effects {
+        self.recognise_lesson();
         if !self.keeps_in_browser() {
             return Effects::default();
+        }
+        if self.storing.last_sequence.is_none() {
+            let drafts = StoredDrafts::read(storage, SEQUENCES);
+            self.storing.last_sequence =
+                Some(drafts.all().first().map(|it| it.code.clone()).unwrap_or_default());
         }
         self.keep_lesson(storage, has_changed).and(self.keep_exercise(storage)).and(self.keep_figure(storage))
     }

@@ -20,6 +20,8 @@ use super::work::{Attempts, Proof, Work};
 pub(crate) struct Keys {
     /// Titles without Latin letters give all lessons the same name, so this covers the title too.
     pub(crate) lesson: String,
+    /// Changes with the tasks of a teacher's lesson, and with what describes them, but not with its prose.
+    version: Option<String>,
     /// Changes with every edit.
     edition: String,
     questions: BTreeMap<Spot, String>,
@@ -30,11 +32,15 @@ impl Keys {
         let ours = find(&lesson.name).ok();
         let english = ours.and_then(|item| item.english().ok());
         let text = own.map(|own| own.fragment().to_string()).unwrap_or_default();
-        let questions = keys(english.as_ref().unwrap_or(lesson)).into_iter();
+        let questions = keys(english.as_ref().unwrap_or(lesson));
+        let mut parts = vec![&*lesson.digest, &lesson.summary, &lesson.topic];
+        parts.extend(lesson.steps.iter().map(|step| &*step.title));
+        parts.extend(questions.iter().map(|(.., key)| &**key));
         Self {
             lesson: own.map_or_else(|| lesson.name.clone(), |_| ["own-", &key_of(&[&lesson.title])].concat()),
+            version: own.map(|_| key_of(&parts)),
             edition: key_of(&[ours.map_or(&text, |item| item.document())]),
-            questions: questions.map(|(step, block, key)| (Spot { step, block }, key)).collect(),
+            questions: questions.into_iter().map(|(step, block, key)| (Spot { step, block }, key)).collect(),
         }
     }
 
@@ -44,7 +50,12 @@ impl Keys {
 
     /// Whether a question or a prediction of the lesson has this key.
     pub(super) fn has(&self, key: &str) -> bool {
-        self.questions.values().any(|it| it == key)
+        self.all().any(|it| it == key)
+    }
+
+    /// The keys of the questions and predictions, in their order.
+    pub(super) fn all(&self) -> impl Iterator<Item = &str> {
+        self.questions.values().map(String::as_str)
     }
 }
 
@@ -59,6 +70,12 @@ pub struct Predicted {
 
 impl Learning {
     pub(super) fn storage_key(&self) -> String {
+        let version = self.keys.version.as_ref().map(|it| [".", it].concat()).unwrap_or_default();
+        [&*self.keys.lesson, &version, "/", self.student().map_or("", Student::id)].concat()
+    }
+
+    /// Decides the order of this student's choices, in every version of the lesson.
+    fn shuffling_key(&self) -> String {
         let title = &self.lesson().title;
         let is_ambiguous = self.own.is_some() && !own::is_whole_in_name(title);
         let suffix = if is_ambiguous { ["-", &key_of(&[title])].concat() } else { String::new() };
@@ -90,7 +107,7 @@ impl Learning {
         let mut order = Vec::from_iter(0..self.predict(spot).map_or(0, |predict| predict.choices.len()));
         if self.own.as_ref().is_none_or(|own| own.shuffles) {
             order.sort_by_key(|choice| {
-                key_of(&[&self.storage_key(), self.keys.at(spot), &choice.to_string()])
+                key_of(&[&self.shuffling_key(), self.keys.at(spot), &choice.to_string()])
             });
         }
         order

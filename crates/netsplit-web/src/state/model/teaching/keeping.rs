@@ -55,6 +55,22 @@ impl Model {
         });
     }
 
+    /// Gives the work on a teacher's lesson its outline, once. A host's work on other versions is taken over then.
+    pub(in crate::state::model) fn recognise_lesson(&mut self) {
+        let is_with_host = !self.keeps_in_browser();
+        let is_new = |it: &&mut Learning| it.own.is_some() && it.work.get().outline.is_none();
+        let Some(learning) = self.lesson.as_mut().filter(is_new).filter(|_| !self.options.scorm) else {
+            return;
+        };
+        learning.work.set_outline(learning.outline());
+        let mut closed = BTreeMap::new();
+        closed.extend(self.keeping.closed.iter().map(|(key, copy)| (key.clone(), copy.get().clone())));
+        if let Some(work) = learning.work_in(&closed, false).filter(|_| is_with_host) {
+            learning.merge(work);
+            self.revision += 1;
+        }
+    }
+
     /// Whether work goes into the browser's storage. An embedded page leaves it to a host that keeps it.
     pub(crate) fn keeps_in_browser(&self) -> bool {
         let has_declined = matches!(self.keeping.outcome, Some(Err(NotKept::Unanswered | NotKept::Refused)));
@@ -101,12 +117,14 @@ impl Model {
         let resumes = learning.resumes_after.take() == Some(learning.work.edits());
         let key = learning.storage_key();
         let item = [ITEM, &key].concat();
-        let stored = match storage.get(&item) {
-            Some(json) => StoredWork::from_json(&json).map(|it| it.lessons),
-            None => Ok(all_work(storage)),
+        let stored = storage.get(&item).map(|json| StoredWork::from_json(&json));
+        self.keeping.is_newer = matches!(stored, Some(Err(Unreadable::Newer)));
+        let lessons = match stored {
+            Some(Ok(stored)) if learning.stored_edits.is_some() => stored.lessons,
+            // When the lesson opens, the work on its other versions counts too.
+            _ => all_work(storage),
         };
-        self.keeping.is_newer = matches!(stored, Err(Unreadable::Newer));
-        if let Some(work) = stored.ok().and_then(|lessons| learning.work_in(&lessons)) {
+        if let Some(work) = learning.work_in(&lessons, false) {
             learning.merge(work);
         }
         let json = StoredWork::new([(key, learning.work.get().clone())]).to_json();
@@ -155,7 +173,7 @@ impl Model {
             .map(|code| self.update(Msg::Code(code)));
         let open = self.lesson.as_ref().map(Learning::storage_key);
         if let Some(learning) = &mut self.lesson
-            && let Some(work) = learning.work_in(&lessons)
+            && let Some(work) = learning.work_in(&lessons, self.options.scorm)
         {
             let place = work.place;
             learning.merge(work);
@@ -184,9 +202,9 @@ impl Model {
             self.solutions.extend(solution);
         }
         if let Some(learning) = &mut self.lesson
-            && let Some(work) = learning.work_in(&lessons)
+            && let Some(work) = learning.work_in(&lessons, self.options.scorm)
         {
-            learning.work.rebase(learning.work_in(&base.lessons).unwrap_or_default());
+            learning.work.rebase(learning.work_in(&base.lessons, self.options.scorm).unwrap_or_default());
             learning.merge(work);
         }
         let ours = self.sides.exercise().zip(self.code_in_editor());
@@ -200,6 +218,7 @@ impl Model {
 
     /// The work for the host to keep; `None` if it should stay with what it has.
     pub(crate) fn pack_work(&mut self) -> Option<String> {
+        self.recognise_lesson();
         let open = self.lesson.iter().map(|it| (it.storage_key(), it.work.get().clone()));
         let packed = if self.options.scorm {
             let draft = self.sides.exercise().and(self.code_in_editor());

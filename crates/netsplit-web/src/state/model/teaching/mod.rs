@@ -7,7 +7,7 @@
 //! | its predictions | `predictions` |
 //! | its goals: which are met, and the links that prove it | `goals`, [`goal_progress`] |
 //! | the user's position and answers | [`learning`], [`answers`] |
-//! | keeping the answers for the next visit | `work`, `stored_work`, `keeping`, `retitled`, [`not_kept`] |
+//! | keeping the answers for the next visit | `work`, `stored_work`, `keeping`, `versions`, [`not_kept`] |
 //! | showing them to the teacher in a platform | `interactions` |
 //! | opening and editing a teacher's own lesson | `own_lesson`, [`editing`] |
 //! | its commands and reported results | [`change`] |
@@ -23,9 +23,9 @@ pub mod learning;
 pub mod not_kept;
 pub(crate) mod own_lesson;
 mod predictions;
-mod retitled;
 mod steps;
 mod stored_work;
+mod versions;
 mod work;
 
 use std::rc::Rc;

@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use super::versions::Outline;
+
 /// What one student has done in one lesson. Predictions and answers go by the keys of their wording. Entries that
 /// today's lesson has no question for are kept, since its edit may be undone.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -17,6 +19,11 @@ pub(crate) struct Work {
     pub(crate) answers: BTreeMap<String, String>,
     /// By the name of the goal.
     pub(crate) proofs: BTreeMap<String, Proof>,
+    /// Set for a teacher's own lesson, except in a package.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) outline: Option<Outline>,
+    /// One more than that of the work on another version from which this was last copied.
+    pub(super) generation: u32,
 }
 
 /// The attempts at a prediction. Choices count from zero, in the order of the lesson's file.
@@ -89,6 +96,11 @@ impl WorkingCopy {
         self.edits
     }
 
+    /// Records the lesson that the work is done on. That is no edit.
+    pub(super) fn set_outline(&mut self, outline: Option<Outline>) {
+        self.work.outline = outline;
+    }
+
     /// A three-way merge: whatever this tab has not changed becomes as it is stored.
     pub(super) fn merge(&mut self, stored: Work) {
         let (ours, base) = (&mut self.work, &self.base);
@@ -98,6 +110,8 @@ impl WorkingCopy {
         if ours.place == base.place {
             ours.place = stored.place;
         }
+        ours.generation = ours.generation.max(stored.generation);
+        ours.outline = ours.outline.take().or_else(|| stored.outline.clone());
         merge(&mut ours.predictions, &base.predictions, &stored.predictions);
         merge(&mut ours.answers, &base.answers, &stored.answers);
         merge(&mut ours.proofs, &base.proofs, &stored.proofs);
