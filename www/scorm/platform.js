@@ -29,6 +29,8 @@ class Platform {
   #host = Platform.#find(window) ?? Platform.#find(window.opener) ?? Platform.#find(window.top?.opener);
   #api = this.#host?.API;
   #hasAnsweredProbe = false;
+  /** How many objectives this tab has set, from the first on. */
+  #objectives = 0;
   /** Whether the last probe got any response, even a refusal. */
   isConnected = true;
 
@@ -262,7 +264,10 @@ class Platform {
    * @param {number} end
    */
   #keepBefore(end) {
-    return [...Array(end).keys()].every((index) => this.#setPiece(index, this.#markedPiece(index)));
+    while (this.#objectives < end) {
+      if (!this.#setPiece(this.#objectives, this.#markedPiece(this.#objectives))) return false;
+    }
+    return true;
   }
 
   /** @param {number} index */
@@ -280,7 +285,9 @@ class Platform {
    * @param {string} text
    */
   #setPiece(index, text) {
-    return this.#set(`cmi.objectives.${index}.id`, `netsplit-${index}:${text}`);
+    const isSet = this.#set(`cmi.objectives.${index}.id`, `netsplit-${index}:${text}`);
+    if (isSet && index === this.#objectives) this.#objectives++;
+    return isSet;
   }
 
   /** @param {string} name */
