@@ -12,7 +12,7 @@ use netsplit_scenarios::gallery::{GalleryItem, gallery};
 use netsplit_scenarios::link;
 use netsplit_scenarios::link::fragment::parse_fragment;
 use netsplit_scenarios::open::{open, open_unwatched};
-use netsplit_seeds::is_full;
+use netsplit_seeds::one_in;
 use netsplit_sim::run::Run;
 use rayon::prelude::{IntoParallelRefIterator, ParallelIterator};
 
@@ -75,7 +75,7 @@ fn golden_file() -> PathBuf {
 #[test]
 fn every_scenario_has_its_golden_digests() {
     let updates = env::var_os("UPDATE_GOLDEN").is_some();
-    let seeds = if updates || is_full() { SEEDS } else { SEEDS / 10 };
+    let seeds = Vec::from_iter(one_in(if updates { 1 } else { 10 }, 1..=SEEDS));
     let line = |item: &GalleryItem, seed| {
         // Properties must not affect a digest: runs/travel.rs reaches the same ones while it checks them.
         let mut run = open_unwatched(&record(item, seed)).expect("a gallery scenario opens");
@@ -84,13 +84,14 @@ fn every_scenario_has_its_golden_digests() {
         format!("{} {seed} {}\n", item.path, run.digest())
     };
     let seen: String =
-        gallery().par_iter().flat_map_iter(|item| (1..=seeds).map(move |seed| line(item, seed))).collect();
+        gallery().par_iter().flat_map_iter(|item| seeds.iter().map(move |seed| line(item, *seed))).collect();
     if updates {
         fs::write(golden_file(), &seen).expect("the golden file can be written");
     }
     let golden = fs::read_to_string(golden_file()).expect("the golden file is committed");
     let lines = Vec::from_iter(golden.lines());
-    let expected = lines.chunks(SEEDS as usize).flat_map(|all| all.iter().copied().take(seeds as usize));
+    let expected =
+        lines.chunks(SEEDS as usize).flat_map(|all| seeds.iter().map(|seed| all[*seed as usize - 1]));
     let differing: Vec<_> = expected.zip(seen.lines()).filter(|(golden, seen)| golden != seen).collect();
     assert_eq!(differing, [], "golden, seen");
     assert_eq!(lines.len(), gallery().len() * SEEDS as usize);

@@ -194,10 +194,10 @@ fn every_failing_run_of_the_gallery_is_explained_in_few_arrows() {
 
 #[test]
 fn every_flaw_is_named_where_it_has_acted() {
-    let seeds = if is_full() { 0..3 } else { 0..1 };
+    let seeds = Vec::from_iter(one_in(3, 0..3));
     let flaws =
         bugs::flaws().into_iter().filter(|bug| is_full() || bug.record.scenario.topic != "Operating Raft");
-    let cases = Vec::from_iter(flaws.flat_map(|bug| seeds.clone().map(move |seed| (bug.name.clone(), seed))));
+    let cases = Vec::from_iter(flaws.flat_map(|bug| seeds.iter().map(move |seed| (bug.name.clone(), *seed))));
     cases.into_par_iter().for_each(|(flaw, seed)| {
         let bug = bugs::flaws().into_iter().find(|bug| bug.name == flaw).unwrap();
         let found =
@@ -215,7 +215,7 @@ fn every_flaw_is_named_where_it_has_acted() {
 #[test]
 fn random_walls_and_crashes_in_the_labs_are_explained() {
     let paths = Vec::from_iter(LABS.iter().flat_map(|lab| lab.paths));
-    let failing = (0..if is_full() { 500 } else { 40 }).into_par_iter().filter(|seed| {
+    let failing = Vec::from_iter(one_in(13, 0..500_u64)).into_par_iter().filter(|seed| {
         let mut random = Draw::keyed(*seed, Stream::Profile, Purpose::Protocol(230), 0);
         let record = gallery::find(paths[*seed as usize % paths.len()]).unwrap().record().unwrap();
         let mut run = open(&record).unwrap();

@@ -3,6 +3,9 @@
 //! Each loop states its full count. `NETSPLIT_SEEDS` is the number of seeds tried by a loop with a full count
 //! of 1,000, and all other loops scale in proportion: 100 by default, 1000 in the long tier, 100000 for an
 //! overnight search.
+//!
+//! Below the full count, some tests try only a sample of their cases. `NETSPLIT_SAMPLE` is a number that chooses the
+//! sample, 0 by default. `cargo xtask test` sets it to a hash of the source tree, so that no case is always skipped.
 #![warn(missing_docs)]
 
 const FULL: u64 = 1_000;
@@ -31,17 +34,20 @@ pub fn cases(count: u32) -> u32 {
 /// Every case with every variant if loops run in full. Otherwise the variants take turns, so that each case and each
 /// variant is still tried at least once. For checks that are too slow for all combinations.
 pub fn combinations<C: Clone, V: Clone>(cases: impl IntoIterator<Item = C>, variants: &[V]) -> Vec<(C, V)> {
-    combine(&Vec::from_iter(cases), variants, is_full())
+    // The cases are often a sample themselves. With the same number, each would always get the same variant.
+    combine(&Vec::from_iter(cases), variants, sample().map(|number| number >> 16))
 }
 
 /// All moments of one run if loops run in full, otherwise every fourth and the last, which span the same time.
 pub fn spread<T>(moments: impl IntoIterator<Item = T>) -> Vec<T> {
-    thin_out(Vec::from_iter(moments), if is_full() { 1 } else { 4 })
+    let mut moments = Vec::from_iter(moments);
+    let last = moments.pop();
+    thin_out(moments, 4, sample().map(|number| number >> 8)).chain(last).collect()
 }
 
-/// All cases if loops run in full, otherwise the first and then one in so many. For cases that are much alike.
+/// All cases if loops run in full, otherwise one in so many, and at least one. For cases that are much alike.
 pub fn one_in<T>(step: usize, cases: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
-    cases.into_iter().step_by(if is_full() { 1 } else { step })
+    thin_out(Vec::from_iter(cases), step, sample())
 }
 
 /// Whether loops run in full, in which case a test must not skip anything.
@@ -49,36 +55,46 @@ pub fn is_full() -> bool {
     setting() >= FULL
 }
 
-fn combine<C: Clone, V: Clone>(cases: &[C], variants: &[V], is_full: bool) -> Vec<(C, V)> {
+fn combine<C: Clone, V: Clone>(cases: &[C], variants: &[V], sample: Option<usize>) -> Vec<(C, V)> {
     let pair = |(case, variant): (&C, &V)| (case.clone(), variant.clone());
-    if is_full {
+    let Some(sample) = sample else {
         return cases.iter().flat_map(|case| std::iter::repeat(case).zip(variants)).map(pair).collect();
-    }
-    cases
-        .iter()
-        .cycle()
-        .zip(variants.iter().cycle())
-        .take(cases.len().max(variants.len()))
-        .map(pair)
-        .collect()
+    };
+    let turns = variants.iter().cycle().skip(sample % variants.len());
+    cases.iter().cycle().zip(turns).take(cases.len().max(variants.len())).map(pair).collect()
 }
 
-fn thin_out<T>(all: Vec<T>, step: usize) -> Vec<T> {
-    let count = all.len();
-    (0..).zip(all).filter_map(|(index, it)| (index % step == 0 || index + 1 == count).then_some(it)).collect()
+fn thin_out<T>(all: Vec<T>, step: usize, sample: Option<usize>) -> impl Iterator<Item = T> {
+    let (first, step) = sample.map_or((0, 1), |sample| (sample % step.min(all.len()).max(1), step));
+    all.into_iter().skip(first).step_by(step)
 }
 
 fn scale(full: u64, setting: u64) -> u64 {
     full.saturating_mul(setting).div_ceil(FULL)
 }
 
+/// The value of an environment variable. A browser has none, so there it is read at compile time.
+macro_rules! variable {
+    ($name:literal) => {{
+        #[cfg(not(target_arch = "wasm32"))]
+        let given = std::env::var($name).ok();
+        #[cfg(target_arch = "wasm32")]
+        let given = option_env!($name).map(str::to_owned);
+        given
+    }};
+}
+
 fn setting() -> u64 {
-    #[cfg(not(target_arch = "wasm32"))]
-    let given = std::env::var("NETSPLIT_SEEDS").ok();
-    // A browser has no environment variables, so the value is read at compile time.
-    #[cfg(target_arch = "wasm32")]
-    let given = option_env!("NETSPLIT_SEEDS").map(str::to_owned);
-    parse(given.as_deref())
+    parse(variable!("NETSPLIT_SEEDS").as_deref())
+}
+
+/// The number that chooses the samples, unless loops run in full.
+fn sample() -> Option<usize> {
+    let given = variable!("NETSPLIT_SAMPLE").unwrap_or_else(|| "0".to_owned());
+    let number: u32 = given
+        .parse()
+        .unwrap_or_else(|_| panic!("NETSPLIT_SAMPLE is `{given}`; it must be a whole number below 2^32"));
+    (!is_full()).then_some(number as usize)
 }
 
 fn parse(given: Option<&str>) -> u64 {
@@ -96,14 +112,21 @@ mod tests {
 
     #[test]
     fn a_sample_of_combinations_has_every_case_and_every_variant() {
-        assert_eq!(combine(&[1, 2, 3], &['a', 'b'], false), [(1, 'a'), (2, 'b'), (3, 'a')]);
-        assert_eq!(combine(&[1], &['a', 'b'], false), [(1, 'a'), (1, 'b')]);
-        assert_eq!(combine(&[1, 2], &['a', 'b'], true), [(1, 'a'), (1, 'b'), (2, 'a'), (2, 'b')]);
+        assert_eq!(combine(&[1, 2, 3], &['a', 'b'], Some(0)), [(1, 'a'), (2, 'b'), (3, 'a')]);
+        assert_eq!(combine(&[1, 2, 3], &['a', 'b'], Some(7)), [(1, 'b'), (2, 'a'), (3, 'b')]);
+        assert_eq!(combine(&[1], &['a', 'b'], Some(0)), [(1, 'a'), (1, 'b')]);
+        assert_eq!(combine(&[1, 2], &['a', 'b'], None), [(1, 'a'), (1, 'b'), (2, 'a'), (2, 'b')]);
     }
 
     #[test]
-    fn a_sample_of_moments_has_the_first_and_the_last() {
-        assert_eq!(thin_out(Vec::from_iter(0..7), 4), [0, 4, 6]);
+    fn no_sample_is_empty_and_consecutive_samples_have_every_case() {
+        for count in 1..10 {
+            let cases = Vec::from_iter(0..count);
+            let samples = [40, 41, 42, 43].map(|it| Vec::from_iter(thin_out(cases.clone(), 4, Some(it))));
+            assert!(samples.iter().all(|sample| (1..=3).contains(&sample.len())), "{samples:?}");
+            assert!(cases.iter().all(|case| samples.concat().contains(case)), "{samples:?}");
+            assert_eq!(Vec::from_iter(thin_out(cases.clone(), 4, None)), cases);
+        }
     }
 
     #[test]

@@ -2,7 +2,7 @@
 
 use std::ffi::OsString;
 
-use anyhow::{Result, bail};
+use anyhow::{Result, bail, ensure};
 use lexopt::prelude::{Long, Short, Value, ValueExt};
 
 use crate::bench::{self, BenchGroup};
@@ -22,6 +22,7 @@ cargo xtask <command>
        [--all]               also everything else that CI runs: lints, slow searches, the release page and its stories
        [--long]              all of that with the full seed counts, and the slowest steps
        [--only A,B]          only the named steps; `rest` names those that --all adds
+       [--from A]            resume the tier at this step
   accept                     update the defaults, scenarios, digests and snapshots for a new protocol or behaviour
   manual                     build only the manual again, into dist/manual/
   courses                    build the sample course material with the page in dist/, into target/courses/
@@ -190,16 +191,21 @@ fn parse_quick(mut parser: lexopt::Parser) -> Result<Command> {
 }
 
 fn parse_test(mut parser: lexopt::Parser) -> Result<Command> {
-    let (mut names, mut tier) = (Vec::new(), Tier::Default);
+    let (mut names, mut first, mut tier) = (Vec::new(), None, Tier::Default);
     while let Some(argument) = parser.next()? {
         match argument {
             Long("only") => names.extend(list(&mut parser)?),
+            Long("from") => first = Some(parser.value()?.string()?),
             Long("all") => tier = tier.max(Tier::All),
             Long("long") => tier = Tier::Long,
             Value(name) => bail!("a step is selected with `--only {}`", name.string()?),
             Short('h') | Long("help") => return Ok(Command::Help),
             other => return Err(other.unexpected().into()),
         }
+    }
+    if let Some(first) = first {
+        ensure!(names.is_empty(), "`--only` and `--from` both select steps; choose one");
+        names = steps::names_from(&first, tier)?;
     }
     Ok(Command::Test { only: steps::select(&names, tier)?, long: tier == Tier::Long })
 }
@@ -286,6 +292,14 @@ mod tests {
         assert_eq!(read("quick"), Ok(Command::Quick { crates: Vec::new(), story: None }));
         let (crates, story) = (vec!["view".to_owned(), "web".to_owned()], Some("undo".to_owned()));
         assert_eq!(read("quick view --story undo web"), Ok(Command::Quick { crates, story }));
+    }
+
+    #[test]
+    fn a_tier_is_resumed_at_a_step_with_the_page_that_it_needs() {
+        assert_eq!(steps_of("test --all --from tools"), ["tools", "page", "size", "e2e"]);
+        assert_eq!(steps_of("test --from courses --long"), ["page", "courses", "dialects", "trunk"]);
+        assert!(read("test --from etcd").unwrap_err().contains("--long"));
+        assert!(read("test --from wasm --only doc").unwrap_err().contains("choose one"));
     }
 
     #[test]

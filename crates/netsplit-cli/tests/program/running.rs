@@ -1,6 +1,6 @@
 //! `netsplit run`: the same run for a name, a link and a file.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use std::fs;
 
@@ -33,11 +33,12 @@ fn a_name_a_link_and_a_file_are_the_same_run() {
     assert_eq!(netsplit_reading(&["run", "-", "--digest"], &document).out, by_name);
 }
 
-/// The first scenario of each protocol. A call simulates its scenario again, and the libraries behind
+/// One scenario of each protocol. A call simulates its scenario again, and the libraries behind
 /// the command line are checked with all of them in `tests/gallery.rs`.
 pub(crate) fn one_of_each_kind() -> impl Iterator<Item = &'static GalleryItem> {
-    let mut seen = BTreeSet::new();
-    gallery().iter().filter(move |item| seen.insert(item.path.split('/').next()) || netsplit_seeds::is_full())
+    let mut by_protocol = BTreeMap::<_, Vec<_>>::new();
+    gallery().iter().for_each(|item| by_protocol.entry(item.path.split('/').next()).or_default().push(item));
+    by_protocol.into_values().flat_map(|items| netsplit_seeds::one_in(items.len(), items))
 }
 
 /// The link and the digest are the ones that the page's share dialog shows.

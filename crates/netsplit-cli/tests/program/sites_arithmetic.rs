@@ -256,13 +256,13 @@ fn tables_and_remedies_agree_with_quorum_arithmetic() {
     // Seven layouts have one site, 21 have two and 35 have three.
     assert_eq!(cases.len(), 63 * (1 + LEVELS.len()));
     // A case costs about 0.7 s. Ten evenly spaced cases include etcd, each write level and 1 to 3 sites.
-    let count = if netsplit_seeds::is_full() { cases.len() } else { netsplit_seeds::scaled(100) as usize };
+    let sample = Vec::from_iter(netsplit_seeds::one_in(cases.len().div_ceil(10), &cases));
     let mut cells = 0;
-    for layout in (0..count).map(|index| &cases[index * cases.len() / count]) {
+    for layout in &sample {
         let table = table(layout);
         cells += check_rows(layout, &table);
         assert_eq!(table["survives"], layout.survives(), "{layout:?}: survives");
         check_remedies(layout, &table);
     }
-    println!("Compared {count} of {} cases and {cells} cells.", cases.len());
+    println!("Compared {} of {} cases and {cells} cells.", sample.len(), cases.len());
 }

@@ -63,7 +63,7 @@ fn checked_columns(model: &Model, name: &str, is_coarse: bool, has_logs: bool) -
     let mut stored: Value = serde_json::from_str(stored).expect("it is JSON");
     let stored = stored[name][if is_coarse { "coarse" } else { "fine" }].take();
     let stored: Vec<Column> = serde_json::from_value(stored).expect("they are columns");
-    for (width, rows) in columns(model, is_coarse, has_logs, widths.step_by(13)) {
+    for (width, rows) in columns(model, is_coarse, has_logs, netsplit_seeds::one_in(13, widths)) {
         let found = stored.iter().rfind(|(least, _)| *least <= width).map(|(_, rows)| rows);
         assert_eq!(found, Some(&rows), "{name} at {width}: run `cargo xtask accept`");
     }

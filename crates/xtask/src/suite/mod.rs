@@ -6,6 +6,7 @@ mod counts;
 mod lints;
 mod native;
 pub(crate) mod quick;
+mod sample;
 pub(crate) mod steps;
 mod trunk_commands;
 
@@ -30,11 +31,22 @@ const FULL_SEEDS: (&str, &str) = ("NETSPLIT_SEEDS", "1000");
 struct Suite<'a> {
     workspace: &'a Workspace,
     is_long: bool,
+    /// The number that chooses the cases of the sampled tests.
+    sample: u32,
 }
 
-impl Suite<'_> {
-    /// Sets this tier's seed counts on a test command, unless the user has overridden them.
+impl<'a> Suite<'a> {
+    fn new(workspace: &'a Workspace, is_long: bool) -> Result<Self> {
+        let sample = sample::number(workspace)?;
+        if !is_long {
+            println!("Set {}={sample} to repeat these samples on any source tree.", sample::VARIABLE);
+        }
+        Ok(Self { workspace, is_long, sample })
+    }
+
+    /// Sets the sample and this tier's seed counts on a test command, unless the user has overridden them.
     fn with_seeds(self, mut command: Command) -> Command {
+        command.env(sample::VARIABLE, self.sample.to_string());
         let (variable, full) = FULL_SEEDS;
         if self.is_long && env::var_os(variable).is_none() {
             command.env(variable, full);
@@ -61,21 +73,20 @@ pub(crate) fn run(workspace: &Workspace, steps: &[Step], is_long: bool) -> Resul
     headline("Set-up");
     setup::ensure(workspace, &needs(steps), Report::MissingOnly)?;
     let set_up = start.elapsed();
-    let suite = Suite { workspace, is_long };
-    let mut started: Option<(Step, Background)> = None;
+    let suite = Suite::new(workspace, is_long)?;
+    let mut started: Vec<(Step, Background)> = Vec::new();
     let mut outcomes = Vec::new();
     for (index, step) in steps.iter().enumerate() {
-        if started.is_none()
-            && let Some(later) = step.runs_beside(is_long).filter(|later| steps.contains(later))
-        {
-            started = Some((later, start_early(suite, later)?));
+        let is_due = |later: &Step| steps.contains(later) && started.iter().all(|(it, _)| it != later);
+        if let Some(later) = step.runs_beside(is_long).filter(is_due) {
+            started.push((later, start_early(suite, later)?));
         }
-        headline(&format!("{} of {}: {}", index + 1, steps.len(), step.headline()));
-        let outcome = match started.take_if(|(later, _)| later == step) {
-            Some((_, program)) => finish_early(*step, program),
+        headline(&format!("{} of {}: {} (`{}`)", index + 1, steps.len(), step.headline(), step.name()));
+        let outcome = match started.iter().position(|(later, _)| later == step) {
+            Some(place) => finish_early(*step, started.remove(place).1),
             None => timed(*step, suite),
         };
-        let outcome = outcome.with_context(|| how_to_rerun(*step, is_long))?;
+        let outcome = outcome.with_context(|| how_to_rerun(suite, &steps[index..]))?;
         println!("passed in {}", readable(outcome.time));
         outcomes.push(outcome);
     }
@@ -84,21 +95,26 @@ pub(crate) fn run(workspace: &Workspace, steps: &[Step], is_long: bool) -> Resul
     Ok(())
 }
 
-/// Starts the tests inside a browser, or else another instance of this program to build the page.
+/// Starts the tests inside a browser, the tables, or else another instance of this program to build the page.
 fn start_early(suite: Suite<'_>, step: Step) -> Result<Background> {
     let log = suite.workspace.cargo_target().join(format!("{}.log", step.name()));
-    if step == Step::Wasm {
-        return Background::start(&mut browser::chromium_command(suite)?, log);
-    }
-    let program = env::current_exe().context("could not find this program's executable")?;
-    let mut command = shell::command(suite.workspace, &program.to_string_lossy())?;
-    Background::start(command.args(["build", "--release"]), log)
+    let mut command = match step {
+        Step::Wasm => browser::chromium_command(suite)?,
+        Step::Tables => native::tables_on_one_core(suite)?,
+        _ => {
+            let program = env::current_exe().context("could not find this program's executable")?;
+            let mut command = shell::command(suite.workspace, &program.to_string_lossy())?;
+            command.args(["build", "--release"]);
+            command
+        }
+    };
+    Background::start(&mut command, log)
 }
 
 /// Waits for a step that [`start_early`] has started.
 fn finish_early(step: Step, program: Background) -> Result<Outcome> {
     let finished = program.finish()?;
-    let counts = (step == Step::Wasm).then(|| counts::of_run(&finished.output)).transpose()?;
+    let counts = (step != Step::Page).then(|| counts::of_run(&finished.output)).transpose()?;
     Ok(Outcome { step, counts, time: finished.time, ran_in_background: true })
 }
 
@@ -108,10 +124,18 @@ fn timed(step: Step, suite: Suite<'_>) -> Result<Outcome> {
     Ok(Outcome { step, counts, time: start.elapsed(), ran_in_background: false })
 }
 
-fn how_to_rerun(step: Step, is_long: bool) -> String {
-    let name = step.name();
-    let tier = if is_long { " --long" } else { "" };
-    format!("the step `{name}` failed; `cargo xtask test{tier} --only {name}` reruns just that step")
+/// What to do after the first of these steps has failed.
+fn how_to_rerun(suite: Suite<'_>, left: &[Step]) -> String {
+    let names = Vec::from_iter(left.iter().map(|step| step.name()));
+    let command = if suite.is_long {
+        "cargo xtask test --long".to_owned()
+    } else {
+        format!("{}={} cargo xtask test", sample::VARIABLE, suite.sample)
+    };
+    let (failed, rest) = (names[0], names.join(","));
+    format!(
+        "the step `{failed}` failed; `{command} --only {failed}` repeats it, and `--only {rest}` resumes this run"
+    )
 }
 
 fn needs(steps: &[Step]) -> Vec<Need> {

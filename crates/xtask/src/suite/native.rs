@@ -4,8 +4,8 @@ use std::process::Command;
 
 use anyhow::Result;
 
-use super::Suite;
 use super::counts::{self, Counts};
+use super::{Suite, lints};
 use crate::setup::{self, Need, Report};
 use crate::{courses, python, release_tools, shell};
 
@@ -43,6 +43,8 @@ const SEARCHES: [&str; 26] = [
     "theory::",
 ];
 
+const TABLES: &str = "test --features netsplit-tests/long --test tables";
+
 /// The Cargo arguments that select the workspace's default members.
 pub(super) const PRODUCT: &str = "";
 
@@ -72,12 +74,11 @@ pub(super) fn tools(suite: Suite<'_>) -> Result<Counts> {
     Ok(counts)
 }
 
-/// nextest keeps all cores busy across test binaries. The long tier does not use it, to verify that plain `cargo test`
-/// works.
+/// nextest keeps all cores busy across test binaries.
 fn runner(suite: Suite<'_>, selection: &str) -> Result<Command> {
-    let has_nextest = shell::probe(&mut shell::cargo(suite.workspace, "nextest --version")?).is_some();
-    if has_nextest && !suite.is_long {
-        return suite.cargo(&format!("nextest run {selection} --tests"));
+    if shell::probe(&mut shell::cargo(suite.workspace, "nextest --version")?).is_some() {
+        let profile = if suite.is_long { "long" } else { "default" };
+        return suite.cargo(&format!("nextest run {selection} --tests --profile {profile}"));
     }
     let mut command = suite.cargo(&format!("test {selection} --tests"))?;
     // rayon's threads print into the captured output of the test that started them, so the message of a later test's
@@ -86,16 +87,23 @@ fn runner(suite: Suite<'_>, selection: &str) -> Result<Command> {
     Ok(command)
 }
 
-/// Runs the examples. The long tier also builds the API documentation, where a broken link is an error.
+/// Builds the API documentation, where a broken link is an error, and runs its examples.
 pub(super) fn documentation(suite: Suite<'_>) -> Result<Counts> {
-    if suite.is_long {
-        shell::run(suite.cargo("doc --workspace --no-deps")?.env("RUSTDOCFLAGS", "-D warnings"))?;
-    }
+    // With the features that clippy had, all dependencies have been checked already.
+    let mut doc = suite.cargo(&format!("doc --workspace --no-deps {}", lints::HIDDEN_TESTS))?;
+    shell::run(doc.env("RUSTDOCFLAGS", "-D warnings"))?;
     counts::run(&mut suite.cargo("test --doc")?)
 }
 
 pub(super) fn tables(suite: Suite<'_>) -> Result<Counts> {
-    counts::run(&mut suite.cargo("test --features netsplit-tests/long --test tables")?)
+    counts::run(&mut suite.cargo(TABLES)?)
+}
+
+/// The same tests, for running beside a step that needs the other core.
+pub(super) fn tables_on_one_core(suite: Suite<'_>) -> Result<Command> {
+    let mut command = suite.cargo(TABLES)?;
+    command.envs([("RUST_TEST_THREADS", "1"), ("RAYON_NUM_THREADS", "1")]);
+    Ok(command)
 }
 
 /// Compares the fences that Netsplit finds with those of the parsers that build the course samples.

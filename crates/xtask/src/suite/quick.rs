@@ -38,10 +38,11 @@ pub(crate) fn run(workspace: &Workspace, names: &[String], story: Option<&str>) 
         setup::ensure(workspace, &[Need::NpmPackages], Report::MissingOnly)?;
         npm_tools::check_scripts(workspace)?;
     }
+    let suite = Suite::new(workspace, false)?;
     for selection in selections(&chosen) {
         headline(&format!("Lints and tests: {selection}"));
         lints::clippy_of(workspace, &with_hidden_tests(&selection))?;
-        native::without_searches(Suite { workspace, is_long: false }, &selection)?;
+        native::without_searches(suite, &selection)?;
     }
     if let Some(story) = story {
         headline(&format!("Story: {story}"));

@@ -1,6 +1,6 @@
 //! The steps of `cargo xtask test`: the name, prerequisites and action of each.
 
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
 
 use super::counts::Counts;
 use super::{Suite, browser, lints, native, trunk_commands};
@@ -67,6 +67,18 @@ const STEPS: [(Step, Tier); 18] = [
 /// The name for all steps that `--all` adds to the default tier.
 const REST: &str = "rest";
 
+/// Returns the names of a tier's steps from this one on.
+pub(crate) fn names_from(first: &str, tier: Tier) -> Result<Vec<String>> {
+    let all = Vec::from_iter(select(&[], tier)?.into_iter().map(|step| step.name().to_owned()));
+    let start = all.iter().position(|name| name == first).with_context(|| {
+        format!(
+            "this tier has no step `{first}`; its steps are {}, and --all and --long add more",
+            all.join(", ")
+        )
+    })?;
+    Ok(all[start..].to_vec())
+}
+
 /// Returns the named steps in suite order, or the whole tier if there are no names. A step that checks the
 /// page in dist/ pulls in the step that builds it, so that a stale page is never tested.
 pub(crate) fn select(names: &[String], tier: Tier) -> Result<Vec<Step>> {
@@ -122,7 +134,7 @@ impl Step {
             Step::Native => "Native tests",
             Step::Searches => "Slow native searches",
             Step::Tools => "Tests of the build tools",
-            Step::Doc => "Documentation examples",
+            Step::Doc => "API documentation and its examples",
             Step::Wasm => "Tests inside a browser",
             Step::Page => "Release build of the page",
             Step::Size => "Size budget",
@@ -172,6 +184,7 @@ impl Step {
         match self {
             // A browser runs its tests on one core. With all seeds, they need that core to end within their timeout.
             Step::Native if !is_long => Some(Step::Wasm),
+            Step::Wasm if is_long => Some(Step::Tables),
             // Linking the page takes minutes on one core. The script check rewrites one of the page's files.
             Step::Clippy | Step::Doc | Step::Searches | Step::Tools => Some(Step::Page),
             _ => None,
@@ -246,7 +259,8 @@ mod tests {
     fn a_step_is_started_early_only_by_steps_that_come_before_it() {
         let steps = selected(&[], Tier::Long);
         for (position, step) in steps.iter().enumerate() {
-            assert!(step.runs_beside(false).is_none_or(|later| steps[position + 1..].contains(&later)));
+            let mut early = [false, true].into_iter().filter_map(|is_long| step.runs_beside(is_long));
+            assert!(early.all(|later| steps[position + 1..].contains(&later)));
         }
     }
 
