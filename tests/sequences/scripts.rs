@@ -170,6 +170,39 @@ fn a_script_that_never_ends_stops_its_line() {
 }
 
 #[test]
+fn every_function_counts_towards_the_work_of_a_sequence() {
+    const BURN: &str = "let n = 0; for i in 0..50000 { n += 1; }";
+    for (line, script) in [
+        ("Ann counts", format!("fn act_counts() {{ this.t += 1; {BURN} }}")),
+        ("impossible: Ann counts", format!("fn act_counts() {{ {BURN} impossible(\"No.\"); }}")),
+        ("expect it holds", format!("fn expect_it_holds() {{ {BURN} true }}")),
+        (
+            "Ann counts",
+            format!("fn act_counts() {{ this.t += 1; }} fn always_up(nodes) {{ {BURN} nodes[0].t >= 0 }}"),
+        ),
+        (
+            "Ann counts",
+            format!(
+                "fn act_counts() {{ this.t += 1; }} fn remember(nodes) {{ {BURN} this.t = nodes[0].t; }}"
+            ),
+        ),
+    ] {
+        let text = text(&[line; 100].join("; "), &format!("fn start() {{ this.t = 0; }} {script}"));
+        let stopped_at = || {
+            let lines = sequence::play(&text).unwrap().lines;
+            let last = lines.into_iter().find(|line| line.verdict != Holds).expect(&script);
+            assert!(last.verdict == NotPlayed && last.sentences[0].contains("used up the work"), "{last:#?}");
+            last.number
+        };
+        let first = stopped_at();
+        assert!(first > 10, "{script}");
+        if script.contains("always_up") {
+            assert_eq!(stopped_at(), first, "cached results count like the calls that they replace");
+        }
+    }
+}
+
+#[test]
 fn a_handler_that_finds_its_request_impossible_changes_nothing() {
     let script = r#"fn on_request(r) { this.key = r.key; if me == 2 { impossible("Not here."); } reply(r, r.value); }"#;
     let played =

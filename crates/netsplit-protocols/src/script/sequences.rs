@@ -210,7 +210,7 @@ impl ScriptState for State<'_> {
     }
 
     fn work(&self) -> u64 {
-        work::done()
+        work::done() + work::checked()
     }
 }
 

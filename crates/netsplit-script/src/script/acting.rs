@@ -10,6 +10,7 @@ use crate::own_lines::{Overview, function_of};
 use crate::property::Finding;
 use crate::text::start_of;
 use crate::turn::Turn;
+use crate::work;
 
 impl Script {
     /// Its actions and expectations.
@@ -68,6 +69,7 @@ impl Script {
         }
         let arguments = Vec::from_iter(arguments.iter().map(|it| it.value().clone()));
         let returned = self.call(&self.engine, &function, arguments, &mut this).map(|value| value.as_bool());
+        work::add_checked(self.meter.used());
         self.meter.release();
         let mut running = self.running.borrow_mut();
         let done = running.end_turn();

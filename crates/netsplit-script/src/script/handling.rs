@@ -34,9 +34,9 @@ impl Script {
             return self.run_handler(function, values, state, turn);
         }
         let key = self.key_of_call(function, &values, state, &turn);
-        if let Some(Outcome::Handled(handled)) = self.memo.borrow().get(key) {
+        if let Some((Outcome::Handled(handled), units)) = self.memo.borrow().get(key) {
             handled.state.iter().for_each(|changed| state.clone_from(changed));
-            work::add(handled.work);
+            work::add(units);
             return Ok(Done { effects: handled.effects.clone(), drew: false });
         }
         let (before, work_before) = (state.clone(), work::done());
@@ -50,8 +50,12 @@ impl Script {
             && running.looked_at.get() == LookedAt::States
         {
             let state = (!state.is(&before)).then(|| state.clone());
-            let handled = Handled { state, effects: done.effects.clone(), work: work::done() - work_before };
-            self.memo.borrow_mut().insert(key, &Outcome::Handled(Rc::new(handled)));
+            let handled = Handled { state, effects: done.effects.clone() };
+            self.memo.borrow_mut().insert(
+                key,
+                &Outcome::Handled(Rc::new(handled)),
+                work::done() - work_before,
+            );
         }
         Ok(done)
     }

@@ -32,7 +32,6 @@ pub(super) struct Handled {
     /// `None` if it is unchanged.
     pub(super) state: Option<Data>,
     pub(super) effects: Vec<Effect>,
-    pub(super) work: u64,
 }
 
 impl Handled {
@@ -62,20 +61,21 @@ impl Outcome {
     }
 }
 
-/// A direct-mapped cache: a new result replaces the one in its slot.
+/// A direct-mapped cache: a new result replaces the one in its slot. Each result has the work of its call, so that a
+/// budget is spent at the same point whatever earlier runs have left here.
 #[derive(Default)]
-pub(super) struct Memo(Vec<Option<(Digest, Outcome)>>);
+pub(super) struct Memo(Vec<Option<(Digest, Outcome, u64)>>);
 
 impl Memo {
-    pub(super) fn get(&self, key: Digest) -> Option<Outcome> {
-        let (stored, result) = self.0.get((key.0 % SLOTS) as usize)?.as_ref()?;
-        (*stored == key).then(|| result.clone())
+    pub(super) fn get(&self, key: Digest) -> Option<(Outcome, u64)> {
+        let (stored, result, work) = self.0.get((key.0 % SLOTS) as usize)?.as_ref()?;
+        (*stored == key).then(|| (result.clone(), *work))
     }
 
-    pub(super) fn insert(&mut self, key: Digest, result: &Outcome) {
+    pub(super) fn insert(&mut self, key: Digest, result: &Outcome, work: u64) {
         if result.can_be_kept() {
             self.0.resize(SLOTS as usize, None);
-            self.0[(key.0 % SLOTS) as usize] = Some((key, result.clone()));
+            self.0[(key.0 % SLOTS) as usize] = Some((key, result.clone(), work));
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Runs the functions that observe the servers: `remember` and the properties.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -17,6 +17,7 @@ use crate::mistake::ScriptError;
 use crate::property::{Expected, Finding, Scene};
 use crate::reads::{Reads, fields_of_this};
 use crate::text::start_of;
+use crate::work;
 
 /// What an observing function reads, and what it needs a copy of. Running it after every event, or copying all states
 /// for it, would take most of a run's time.
@@ -32,6 +33,8 @@ pub(super) struct Observer {
     memory_fields: Option<BTreeSet<String>>,
     /// The memory, and then each server.
     watched: RefCell<Vec<Watched>>,
+    /// The key of its latest call in the memo.
+    latest: Cell<Option<Digest>>,
 }
 
 impl Observer {
@@ -48,6 +51,7 @@ impl Observer {
             // The result of `remember` is the whole memory.
             memory_fields: fields_of_this(function, ast).filter(|_| function != REMEMBER),
             watched: RefCell::default(),
+            latest: Cell::default(),
         }
     }
 
@@ -124,21 +128,34 @@ impl Script {
         call: &dyn Fn() -> Result<Outcome, ScriptError>,
     ) -> Result<Outcome, ScriptError> {
         let key = observer.key(scene, memory);
-        if let Some(outcome) = self.memo.borrow().get(key) {
+        if let Some(outcome) = self.recall(observer, key) {
             return Ok(outcome);
         }
         let key_with_event = (key.0, scene.event.digest_of(observer.fields()).0).digest();
-        if let Some(outcome) = self.memo.borrow().get(key_with_event) {
+        if let Some(outcome) = self.recall(observer, key_with_event) {
             return Ok(outcome);
         }
         self.running.borrow().looked_at.set(LookedAt::States);
+        let work_before = work::checked();
         let outcome = call()?;
-        match self.running.borrow().looked_at.get() {
-            LookedAt::States => self.memo.borrow_mut().insert(key, &outcome),
-            LookedAt::Event => self.memo.borrow_mut().insert(key_with_event, &outcome),
-            LookedAt::TimeOrDisks => {}
+        observer.latest.set(match self.running.borrow().looked_at.get() {
+            LookedAt::States => Some(key),
+            LookedAt::Event => Some(key_with_event),
+            LookedAt::TimeOrDisks => None,
+        });
+        if let Some(key) = observer.latest.get() {
+            self.memo.borrow_mut().insert(key, &outcome, work::checked() - work_before);
         }
         Ok(outcome)
+    }
+
+    /// The outcome of an earlier call. Its work counts again, unless nothing has changed since the latest call.
+    fn recall(&self, observer: &Observer, key: Digest) -> Option<Outcome> {
+        let (outcome, units) = self.memo.borrow().get(key)?;
+        if observer.latest.replace(Some(key)) != Some(key) {
+            work::add_checked(units);
+        }
+        Some(outcome)
     }
 
     /// The fields of the states, the disks and the event that these properties and `remember` read; `None` if
@@ -207,6 +224,7 @@ impl Script {
         self.running.borrow_mut().turn = None;
         self.running.borrow_mut().scene = Some(Rc::clone(scene));
         let returned = self.call(&self.engine, function, (nodes,), this);
+        work::add_checked(self.meter.used());
         let mut running = self.running.borrow_mut();
         running.scene = None;
         running.printed.clear();

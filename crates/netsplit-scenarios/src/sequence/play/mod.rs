@@ -190,7 +190,7 @@ impl<'a> Player<'a> {
     }
 
     fn play(&mut self, line: &Line) -> Verdict {
-        match self.pass_time(self.run.now() + PAUSE) {
+        match self.check_work().and_then(|()| self.pass_time(self.run.now() + PAUSE)) {
             Ok(()) if line.is_denied => self.deny(line),
             Ok(()) => self.attempt(line),
             Err(failure) => self.fail(failure),

@@ -9,7 +9,7 @@ use netsplit_words::say;
 use super::{Attempt, Player};
 use crate::sequence::code::{MOST_HOPS, MOST_MESSAGES};
 
-/// The work of all handlers in a sequence, which is about a second's.
+/// The work of all of a script's functions in a sequence, which is about a second's.
 const MOST_WORK: u64 = 100_000_000;
 
 /// How far the messages of a line have come.
@@ -49,13 +49,14 @@ impl Player<'_> {
         Ok(is_too_far)
     }
 
+    /// Called before each line and each event, since either can run the script.
     pub(super) fn check_work(&mut self) -> Attempt {
         let work = self.run.checks().script().map_or(0, |script| script.work() - self.past.earlier_work);
         if work <= MOST_WORK || self.is_system() {
             return Ok(());
         }
         self.overrun(
-            say!("The script has used up the work of one sequence; look for a long loop in a handler.")
+            say!("The script has used up the work of one sequence; look for a long loop in a function.")
                 .to_owned(),
         )
     }
