@@ -6,6 +6,7 @@ use netsplit_scenarios::input::links_in_text::first_link;
 use netsplit_scenarios::lesson::own::is_lesson;
 use netsplit_words::say;
 
+use crate::history::comments::without_heading;
 use crate::history::form::is_history;
 
 /// How Mermaid's other common diagrams begin.
@@ -59,7 +60,8 @@ impl Content {
     /// Detects the format of `text`, which need not be complete or valid.
     pub fn of(text: &str) -> Self {
         let text = text.trim_start_matches('\u{feff}').trim_start();
-        let first_name = text.strip_prefix('{').and_then(|rest| rest.trim_start().strip_prefix('"'));
+        let rows = without_heading(text);
+        let first_name = rows.strip_prefix('{').and_then(|rest| rest.trim_start().strip_prefix('"'));
         let begins_with = |name: &str| {
             first_name.and_then(|rest| rest.strip_prefix(name)).is_some_and(|rest| rest.starts_with('"'))
         };
@@ -75,7 +77,10 @@ impl Content {
             Self::ExplainedHistory
         } else if begins_with("parts") || begins_with("changes") || is_map(text) {
             Self::Map
-        } else if text.starts_with('/') && json::strict(text).trim_start().starts_with('{') {
+        } else if text.starts_with('/')
+            && json::strict(text).trim_start().starts_with('{')
+            && !is_history(rows)
+        {
             Self::Document
         } else if is_flowchart(text) && !(text.contains("```") && links_to_run(text)) {
             Self::Flowchart
@@ -85,7 +90,7 @@ impl Content {
             Self::SequenceDiagram
         } else if text.starts_with("(?<") || text.lines().nth(1).is_some_and(is_clocked) {
             Self::ClockLog
-        } else if is_history(text) {
+        } else if is_history(rows) {
             Self::History
         } else if text.starts_with('{') {
             Self::Document

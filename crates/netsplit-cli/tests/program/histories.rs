@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::shell::netsplit_reading;
+use crate::shell::{file_with, netsplit, netsplit_reading};
 
 /// Checks the exit code of `netsplit check`, and that it prints each of `parts`.
 #[track_caller]
@@ -187,4 +187,30 @@ fn values_are_letters_only_if_all_have_one() {
         let called = netsplit_reading(&["run", "-"], &scenario.to_string());
         assert!(called.out.contains(told), "{called:?}");
     }
+}
+
+#[test]
+fn comments_above_a_history_change_neither_its_verdict_nor_its_line_numbers() {
+    let rows = [
+        r#"{"process": 0, "type": "invoke", "f": "write", "value": 3}"#,
+        r#"{"process": 0, "type": "ok", "f": "write", "value": 3}"#,
+        r#"{"process": 1, "type": "invoke", "f": "read", "value": null}"#,
+        r#"{"process": 1, "type": "ok", "f": "read", "value": 4}"#,
+    ];
+    let messages = include_str!("../../../netsplit-formats/tests/data/messages.jsonl");
+    let edn = include_str!("../../../netsplit-formats/tests/data/cas-register-stale.edn");
+    let check = |text: String| {
+        let called = netsplit(&["check", &file_with("commented-history.txt", &text)]);
+        (called.code, called.out, called.err)
+    };
+    let broken = rows.join("\n").replace("4}", "}");
+    for history in [&rows.join("\n"), &format!("[{}]", rows.join(",\n")), messages, edn, &broken] {
+        let plain = check(format!("\n\n{history}"));
+        assert_eq!(plain.0 == 2, history == broken, "{plain:?}");
+        for comment in ["// exported\n// today\n", "/* exported\ntoday */\n", "# exported\n#\n"] {
+            assert_eq!(check([comment, history].concat()), plain, "{comment}{history}");
+        }
+    }
+    let (code, _, remarks) = check(format!("Exported today\n{}", rows.join("\n")));
+    assert!(code == 1 && remarks.contains("1 line contains no operation"), "{remarks}");
 }

@@ -75,6 +75,16 @@ fn what_is_doubtful_opens_with_one_warning() {
 fn an_error_names_its_place_and_what_is_allowed() {
     for (text, error) in [
         ("{/* a\nb */\n\"nodes\": 3 \"until\": 1}", "line 3, column 12; look there for a missing comma"),
+        (
+            &format!("{{\"title\": {}{}}}", "[".repeat(127), "]".repeat(127)),
+            "nested more than 127 levels deep",
+        ),
+        (&format!("{{\"title\": {}{}}}", "[".repeat(126), "]".repeat(126)), "title must be"),
+        (r#"{"until": 1e999}"#, "the number is too large"),
+        (r#"{"title": "C:\data"}"#, "a backslash in a string"),
+        (r#"{"title": "\ud800"}"#, "a backslash in a string"),
+        ("{\"title\": \"A,\n\"nodes\": 3}", "lacks its closing quote"),
+        ("{\"nodes\": 3}\n{\"nodes\": 5}", "line 2, column 1; more text follows"),
         (&map("", r#""workers": "four""#), "`workers` must be a whole number from 1 to 10000, not \"four\""),
         (&map("", r#""slow": {"one_in": 0.5}"#), "`one_in` (a whole number from 1 to 1000000)"),
     ] {

@@ -43,6 +43,11 @@ pub(crate) fn is_history(text: &str) -> bool {
     }
 }
 
+/// Returns whether a text that begins like a log has rows or messages in JSON instead of log lines.
+pub(super) fn has_objects_below_prose(text: &str) -> bool {
+    is_of_history(text) && !text.lines().any(log_line::holds_row)
+}
+
 /// Returns whether the first object is a row or a message. A malformed object is recognised by the field
 /// names in its first line.
 fn is_of_history(text: &str) -> bool {

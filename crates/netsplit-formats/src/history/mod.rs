@@ -39,6 +39,7 @@
 
 pub mod alternatives;
 pub mod bad;
+pub(crate) mod comments;
 mod export_history;
 pub(crate) mod form;
 mod function;
@@ -55,6 +56,8 @@ mod pairing;
 pub mod reading;
 mod remarks;
 mod times;
+
+use std::borrow::Cow;
 
 use netsplit_checkers::history::History;
 use netsplit_checkers::model::Model;
@@ -170,10 +173,15 @@ fn parsed(text: &str, reading: &Reading) -> Result<ParsedHistory, BadHistory> {
     }
     // Skip a byte order mark.
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
+    // The rows keep the numbers of their lines.
+    let rows = comments::without_heading(text);
+    let heading = text[..text.len() - rows.len()].matches('\n').count();
+    let text = &if heading == 0 { Cow::from(rows) } else { Cow::from("\n".repeat(heading) + rows) };
     let mut clients = Clients::default();
     let (halves, other_lines) = match Form::of(text) {
         Form::Maps => (of_maps(text)?, 0),
         Form::Objects => of_objects(text, &mut clients)?,
+        Form::Lines if form::has_objects_below_prose(text) => of_objects(text, &mut clients)?,
         Form::Lines => of_lines(text)?,
     };
     let mut parsed = joining::history(&halves, reading)?;

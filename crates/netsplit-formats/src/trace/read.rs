@@ -105,9 +105,11 @@ impl<R: BufRead> Recorded<R> {
 }
 
 fn object(text: &str, line: u64) -> Result<Value, TraceError> {
-    let parsed: Option<Value> = serde_json::from_str(text).ok();
-    parsed.filter(Value::is_object).ok_or_else(|| TraceError::BadLine {
-        line,
-        problem: "every line of a trace must be a JSON object, and this one is not".to_owned(),
-    })
+    let cause = match serde_json::from_str::<Value>(text) {
+        Ok(value) if value.is_object() => return Ok(value),
+        Ok(_) => String::new(),
+        Err(error) => format!(" ({})", error.to_string().replace(" line 1 ", " ")),
+    };
+    let problem = format!("every line of a trace must be a JSON object, and this one is not{cause}");
+    Err(TraceError::BadLine { line, problem })
 }

@@ -9,12 +9,14 @@ use super::versions::SCHEMA;
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum OpenError {
     /// The document is not valid JSON.
-    #[error("{}", say!("this is not a scenario: invalid JSON at line {line}, column {column}; look there for a missing comma, double quote or bracket", line, column))]
+    #[error("{}", say!("the JSON cannot be read at line {line}, column {column}; {cause}", line, column, cause))]
     NotJson {
         /// Line number, starting at one.
         line: usize,
         /// Column number, starting at one.
         column: usize,
+        /// What is wrong there.
+        cause: &'static str,
     },
     /// The document is too large.
     #[error("{}", say!("this document exceeds the size limit of {it} bytes", it = _0))]

@@ -1,5 +1,6 @@
 //! JSON as people type it: with comments, trailing commas, and a `$schema` for their editor.
 
+use netsplit_words::say;
 use serde_json::Value;
 
 use super::error::OpenError;
@@ -30,7 +31,27 @@ fn not_json(text: &str, error: &serde_json::Error) -> OpenError {
             given: "YAML or TOML".to_owned(),
         };
     }
-    OpenError::NotJson { line: error.line(), column: error.column() }
+    unreadable(error)
+}
+
+/// The place and the cause of a parser's error. `serde_json` tells its causes apart only in their messages.
+pub(crate) fn unreadable(error: &serde_json::Error) -> OpenError {
+    let message = error.to_string();
+    let has = |words: &str| message.contains(words);
+    let cause = if has("recursion limit") {
+        say!("lists and objects are nested more than 127 levels deep")
+    } else if has("out of range") {
+        say!("the number is too large")
+    } else if has("escape") {
+        say!("a backslash in a string must be doubled, or begin a valid escape")
+    } else if has("control character") {
+        say!("a string lacks its closing quote, or contains a line break or a tab")
+    } else if has("trailing characters") {
+        say!("more text follows the end of the document")
+    } else {
+        say!("look there for a missing comma, double quote or bracket")
+    };
+    OpenError::NotJson { line: error.line(), column: error.column(), cause }
 }
 
 /// Replaces comments and trailing commas with spaces. Everything else keeps its line and column.

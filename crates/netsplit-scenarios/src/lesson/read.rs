@@ -17,6 +17,7 @@ use super::control::{Control, panels, param};
 use super::{LessonError, digest};
 use crate::document::error::OpenError;
 use crate::document::expectation::Expectation;
+use crate::document::json;
 use crate::document::written_form::{WrittenIntervention, read};
 use crate::expect::moment;
 
@@ -24,8 +25,8 @@ impl Lesson {
     /// Deserializes the generated JSON of a lesson or of a translation.
     pub fn from_json(name: &str, text: &str) -> Result<Self, LessonError> {
         let bad = |problem| LessonError::Bad { name: name.to_owned(), problem };
-        let mut document: Value = serde_json::from_str(text)
-            .map_err(|error| bad(OpenError::NotJson { line: error.line(), column: error.column() }))?;
+        let mut document: Value =
+            serde_json::from_str(text).map_err(|error| bad(json::unreadable(&error)))?;
         let lines = document.as_object_mut().and_then(|lesson| lesson.remove("lines"));
         let lesson = read(&document).map_err(|error| {
             match line_of(&error, &document, &lines.unwrap_or_default()) {
