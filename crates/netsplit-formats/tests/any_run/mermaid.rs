@@ -47,7 +47,9 @@ fn is_row(line: &str) -> bool {
         return is_name(name);
     }
     let Some((head, label)) = line.split_once(": ") else { return false };
-    let plain = !label.replace("#35;", "").replace("#59;", "").contains(['#', ';']);
+    let unescaped =
+        (b'#'..=b'\\').fold(label.to_owned(), |text, sign| text.replace(&format!("#{sign};"), ""));
+    let plain = !unescaped.contains(['#', ';', '<', '>', '&']);
     let words = label.split(|letter: char| !letter.is_alphanumeric() && letter != '"');
     let ends = words.into_iter().any(|word| word.eq_ignore_ascii_case("end"));
     let names = match head.strip_prefix("Note over ") {
