@@ -67,6 +67,8 @@ pub enum Format {
     Flowchart,
     /// The run as a scenario file
     Scenario,
+    /// The end of a link to the run, such as #s=z1.…; add it to the page's address
+    Link,
 }
 
 pub(super) const HELP: &str = "\
@@ -76,6 +78,7 @@ Examples:
   netsplit export raft/minority-leader --format html -o history.html
   netsplit export '#scenario=raft/minority-leader&step=120' --format mermaid
   netsplit export shop.json --format flowchart -o shop.mmd
+  netsplit export shop.json --format link
   netsplit export old-jepsen.log --format edn
 
 Exit codes: 0 success, 2 bad usage, 3 the run did not finish.";

@@ -8,7 +8,9 @@ use netsplit_checkers::verdict::Consistency;
 use netsplit_formats::history::reading::Reading;
 use netsplit_formats::mermaid::{self, Diagram};
 use netsplit_formats::{jepsen, porcupine, service_map, shiviz, trace};
-use netsplit_scenarios::link::Opened;
+use netsplit_scenarios::document::limits;
+use netsplit_scenarios::link::{self, Opened, Position};
+use netsplit_scenarios::sequence;
 use netsplit_sim::run::Run;
 
 use crate::arguments::{ExportArguments, Format};
@@ -35,6 +37,7 @@ fn to(arguments: &ExportArguments, out: &mut dyn Write, err: &mut dyn Write) -> 
             case.remark(err)?;
             history(format, &case.of_key(key)?, out)
         }
+        ResolvedInput::Run(mut opened) if format == Format::Link => link(arguments, &mut opened, out),
         ResolvedInput::Run(opened) if transcript::draft_of(&opened)?.is_some() => {
             bail!(
                 "plain messages and typed histories have no run to export; use `netsplit run --json` or `netsplit picture`"
@@ -60,6 +63,26 @@ fn to(arguments: &ExportArguments, out: &mut dyn Write, err: &mut dyn Write) -> 
     }
 }
 
+fn link(arguments: &ExportArguments, opened: &mut Opened, out: &mut dyn Write) -> Result<()> {
+    let position = match Target::settle(arguments.seed, arguments.until, opened) {
+        Target::End => Position::default(),
+        Target::Time(time) => Position { micros: Some(time.0 / 1_000), ..Position::default() },
+        Target::Link(position) => position,
+    };
+    let is_as_written = position == Position::default() && arguments.seed.is_none();
+    let fragment = match (&opened.record.scenario.extension.sequence, &opened.versus) {
+        (Some(source), _) if is_as_written => sequence::link::fragment(&source.text, None),
+        (_, Some(versus)) => link::share_pair(&opened.record, versus, &position, &[]).to_string(),
+        (_, None) => link::share(&opened.record, &position, &[]).to_string(),
+    };
+    ensure!(
+        fragment.len() <= limits::FRAGMENT_BYTES,
+        "{} is too large for a link; put the file on your site, and name it with src",
+        report::name(opened)
+    );
+    Ok(writeln!(out, "{fragment}")?)
+}
+
 fn flowchart(opened: &Opened, out: &mut dyn Write) -> Result<()> {
     let Some(text) = service_map::flowchart(&opened.record.scenario) else {
         bail!("{} has no service map: --format mermaid draws its messages", report::name(opened));
@@ -79,7 +102,12 @@ fn history(format: Format, case: &Case, out: &mut dyn Write) -> Result<()> {
             let checked = CheckedClaim::of(case, Consistency::headline(case.model), Budget::USUAL);
             porcupine::write_page(&told, checked.verdict.order(), &case.title, &checked.signed(), out)?;
         }
-        Format::Shiviz | Format::Mermaid | Format::Trace | Format::Flowchart | Format::Scenario => {
+        Format::Shiviz
+        | Format::Mermaid
+        | Format::Trace
+        | Format::Flowchart
+        | Format::Scenario
+        | Format::Link => {
             bail!(
                 "{} contains only what clients saw, not messages: it can be exported as edn, porcupine or html",
                 case.title
@@ -106,7 +134,7 @@ fn events(
         }
         Format::Flowchart => flowchart(opened, out)?,
         Format::Scenario => out.write_all(opened.record.to_json().as_bytes())?,
-        Format::Trace | Format::Edn | Format::Porcupine | Format::Html => {
+        Format::Trace | Format::Edn | Format::Porcupine | Format::Html | Format::Link => {
             trace::write(&opened.record, run, report::tell, out)?;
         }
     }

@@ -5,7 +5,7 @@ use std::fs;
 use serde_json::Value;
 
 use crate::judging::data;
-use crate::shell::{file, netsplit, netsplit_reading};
+use crate::shell::{file, file_with, netsplit, netsplit_reading};
 
 fn exported(words: &[&str]) -> String {
     let called = netsplit(&[&["export"], words].concat());
@@ -83,4 +83,24 @@ fn a_history_has_no_messages_to_export() {
     assert!(called.err.contains("can be exported as edn, porcupine or html"), "{}", called.err);
     let called = netsplit(&["export", "raft/first-election", "--format", "dot"]);
     assert!(called.code == 2 && called.err.contains("edn, porcupine, shiviz"), "{}", called.err);
+}
+
+#[test]
+fn the_link_of_a_file_opens_the_same_run() {
+    let digest = |words: &[&str]| {
+        let report: Value =
+            serde_json::from_str(&netsplit(&[&["run", "--json"], words].concat()).out).unwrap();
+        report["digest"].as_str().unwrap().to_owned()
+    };
+    let scenario = file_with("linked.json", r#"{"protocol": "raft", "nodes": 3, "until": "2s"}"#);
+    let sequence = file_with("linked.netsplit", "raft 3\nS1 is elected");
+    for (words, start) in [
+        (&[&*scenario][..], "#s="),
+        (&[&*scenario, "--seed", "7", "--until", "1s"], "#s="),
+        (&[&*sequence], "#sequence="),
+    ] {
+        let called = netsplit(&[&["export", "--format", "link"], words].concat());
+        assert!(called.code == 0 && called.out.starts_with(start), "{called:?}");
+        assert_eq!(digest(&[called.out.trim()]), digest(words));
+    }
 }
