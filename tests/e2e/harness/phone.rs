@@ -1,6 +1,6 @@
 //! Phone emulation: a small viewport, a slow processor, a slow connection and touch input.
 
-use std::time::UNIX_EPOCH;
+use std::time::{Duration, UNIX_EPOCH};
 
 use serde_json::json;
 
@@ -63,5 +63,41 @@ impl Page {
             }
         }
         put("touchEnd", json!([])).await;
+    }
+
+    /// Holds a finger still in real time, moves it, and lifts it. Unlike the touches above, this one passes through the
+    /// browser's recognition of gestures, which makes a long press of it.
+    pub(crate) async fn hold(&self, time: Duration, from: Spot, to: Spot) {
+        const STEPS: u32 = 8;
+        let emulate = async |enabled: bool| {
+            let setting = json!({ "enabled": enabled, "configuration": "mobile" });
+            self.dev_tools("Emulation.setEmitTouchEventsForMouse", setting).await;
+        };
+        let put = async |kind: &str, spot| {
+            let Spot { x, y } = self.in_window(spot);
+            let event =
+                json!({ "type": kind, "x": x as i64, "y": y as i64, "button": "left", "clickCount": 1 });
+            self.dev_tools("Input.emulateTouchFromMouseEvent", event).await;
+        };
+        emulate(true).await;
+        // The commands return before the page has their events.
+        self.script(
+            "window.isDown = false;
+             for (const type of ['pointerdown', 'pointerup', 'pointercancel']) {
+               addEventListener(type, () => { isDown = type === 'pointerdown'; }, { capture: true });
+             }",
+        )
+        .await;
+        put("mousePressed", from).await;
+        self.until("the finger is down", "isDown").await;
+        tokio::time::sleep(time).await;
+        for step in (1..=STEPS).filter(|_| from != to) {
+            put("mouseMoved", from.towards(to, f64::from(step) / f64::from(STEPS))).await;
+            // Otherwise the browser merges the moves, and the page is not drawn between them.
+            self.script_later("requestAnimationFrame(() => arguments[0]());").await;
+        }
+        put("mouseReleased", to).await;
+        self.until("the finger is lifted", "!isDown").await;
+        emulate(false).await;
     }
 }

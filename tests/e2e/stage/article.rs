@@ -1,5 +1,7 @@
 //! A lab as a figure in an article on a phone, with real touch events.
 
+use std::time::Duration;
+
 use netsplit_seeds::one_in;
 use serde_json::json;
 
@@ -78,6 +80,47 @@ async fn a_swipe_scrolls_the_article_unless_a_hold_or_a_tool_has_armed_it() {
         let middle = Spot::of(&page.look("middle('.stage-svg')").await);
         assert_eq!(swipe(&page, Spot { x: middle.x + 30.0, y: middle.y + 40.0 }).await, 0.0);
         page.until("the chosen tool has drawn a wall", "walls().length === 1").await;
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn a_hold_of_any_length_drags_the_wall_and_a_flick_over_it_scrolls() {
+    /// A point of the wall's line that has no handle, button or server within a finger's reach.
+    const ON_WALL: &str = "((line) => Array.from({ length: 100 }, (_, part) =>
+        line.getPointAtLength(line.getTotalLength() * part / 100).matrixTransform(line.getScreenCTM()))
+      .map(({ x, y }) => ({ x, y }))
+      .find(({ x, y }) => [-12, 0, 12].every((down) => document.elementFromPoint(x, y + down) === line))
+    )(all('.wall-hit')[0])";
+    const MENU: &str = "all('[role=menu]').length";
+    tell("article-holds", async |story| {
+        let page = story.cold().await;
+        article(&page, "raft/lab").await;
+        page.tap("document.querySelector('.invitation')").await;
+        page.script("window.longPresses = 0; addEventListener('contextmenu', () => longPresses++, true);")
+            .await;
+        let wall_x = async || Spot::of(&page.at_rest("middle('.wall-hit')").await).x;
+        let on_wall = async || Spot::of(&page.at_rest(ON_WALL).await);
+        let middle = Spot::of(&page.look("middle('.stage-svg')").await);
+        for (millis, across) in [(300, -40.0), (1_000, 40.0), (2_000, -40.0)] {
+            let (from, before) = (on_wall().await, wall_x().await);
+            // More up or down than across, because a finger that starts sideways needs no hold.
+            let to = Spot { x: from.x + across, y: from.y + 60.0_f64.copysign(middle.y - from.y) };
+            page.script("longPresses = 0;").await;
+            page.hold(Duration::from_millis(millis), from, to).await;
+            let (long_presses, moved) = (page.look("longPresses").await, wall_x().await - before);
+            println!("hold of {millis} ms: long presses {long_presses}, the wall moves by {moved:.0} px");
+            assert!(millis < 1_000 || long_presses == 1, "the browser makes a long press");
+            assert!(moved / across > 0.25 && page.look(MENU).await == 0, "{millis} ms");
+        }
+        let before = wall_x().await;
+        let scrolled = swipe(&page, on_wall().await).await;
+        println!("flick over the wall: the article scrolls by {scrolled} px");
+        assert!(scrolled > 30.0 && (wall_x().await - before).abs() < 1.0);
+
+        let server = page.person("n4").await.at;
+        page.hold(Duration::from_secs(1), server, server).await;
+        page.until("a long press without a move opens the menu", MENU).await;
     })
     .await;
 }

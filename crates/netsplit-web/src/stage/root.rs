@@ -10,8 +10,8 @@ use netsplit_view::stage::logs::room;
 use netsplit_words::say;
 use web_sys::{FocusEvent, HtmlCanvasElement, HtmlElement, KeyboardEvent};
 use yew::prelude::{
-    Callback, Html, MouseEvent, NodeRef, classes, component, hook, html, use_effect_with, use_force_update,
-    use_memo, use_mut_ref, use_node_ref, use_reducer_eq,
+    Callback, Html, NodeRef, classes, component, hook, html, use_effect_with, use_force_update, use_memo,
+    use_mut_ref, use_node_ref, use_reducer_eq,
 };
 
 use super::draw::Layers;
@@ -21,7 +21,7 @@ use super::input::controller::StageController;
 use super::input::gesture::{Gesture, Preview, WallDirection};
 use super::input::grip_name::GripName;
 use super::input::hand::{Hand, HandChange};
-use super::input::listen::{self, use_pointer};
+use super::input::listen::use_pointer;
 use super::input::{keys, tool_click};
 use super::look::look;
 use super::shown::{Memory, StageSnapshot};
@@ -210,7 +210,7 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
         .and_then(|summary| Some((CHECKERS.get().ok()?.verdicts)(summary, &props.app, props.side)));
     html! {
         <div ref={controller.root.clone()} class={classes!("stage", shown.dim.blind.then_some("is-blind"), keeps_verdict.then_some("keeps-verdict"))} data-tool={tool_name(props.tool)} onkeydown={on_key(controller)}
-            onfocusin={on_focus(controller)} oncontextmenu={on_menu(controller)}>
+            onfocusin={on_focus(controller)}>
             if layout.shows(Part::Verdicts) { { head(props, &shown.sentence, shown.papers, verdicts) } }
             { SEQUENCES.get().map(|part| (part.picture)(props, controller)).unwrap_or_default() }
             <svg class={classes!("stage-svg", is_small.then_some("has-graph"))} role="group" aria-label={label}>
@@ -289,17 +289,6 @@ fn on_focus(controller: &StageController) -> Callback<FocusEvent> {
             && let Some(stop) = name.stop()
         {
             hand.dispatch(HandChange::Focus(stop, name));
-        }
-    })
-}
-
-fn on_menu(controller: &StageController) -> Callback<MouseEvent> {
-    let controller = controller.clone();
-    Callback::from(move |event: MouseEvent| {
-        if let Some((selection, at)) = listen::asked_for_menu(&controller, &event) {
-            event.prevent_default();
-            controller.interrupt();
-            controller.menu(selection, at);
         }
     })
 }

@@ -136,6 +136,11 @@ impl StageController {
         match command {
             Some(Command::Click(PressTarget::Palette(_), _)) | None => {}
             Some(Command::Click(grip, at)) => self.click(grip, at),
+            Some(Command::LongPress(grip, at)) => {
+                if let Some(selection) = grip.selection() {
+                    self.menu(selection, at);
+                }
+            }
             Some(Command::Edit(edit)) => self.edit(&edit),
             Some(Command::Remove(wall)) => self.intervene(Intervention::RemoveWall(wall), None),
             Some(Command::MoveNode(node, at)) => {

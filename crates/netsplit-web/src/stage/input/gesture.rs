@@ -8,6 +8,7 @@ use netsplit_sim::id::{Link, MessageId, NodeId, WallId};
 use netsplit_view::geometry::Point;
 
 use super::stroke::{Stroke, closed_loop};
+use crate::state::msg::Selection;
 
 /// Moving less than this is a click.
 const SLOP: f64 = 5.0;
@@ -45,6 +46,19 @@ pub enum PressTarget {
     },
     /// A wall in the palette, ready to be dragged out.
     Palette(WallDirection),
+}
+
+impl PressTarget {
+    /// What its menu is about, if it has one.
+    pub(crate) fn selection(self) -> Option<Selection> {
+        match self {
+            Self::Ground | Self::Palette(_) => None,
+            Self::Node(id) => Some(Selection::Node(id)),
+            Self::Link(link) => Some(Selection::Link(link)),
+            Self::Message(id) => Some(Selection::Message(id)),
+            Self::Wall(id) | Self::Handle { wall: id, .. } => Some(Selection::Wall(id)),
+        }
+    }
 }
 
 /// What the selected tool draws when the pointer is dragged over the background.
@@ -113,6 +127,8 @@ pub enum Preview {
 pub enum Command {
     /// A click on the pressed item.
     Click(PressTarget, Point),
+    /// A finger was lifted from the pressed item after a long press.
+    LongPress(PressTarget, Point),
     /// Changes the walls.
     Edit(Edit),
     /// A wall was dragged off the stage.
@@ -135,23 +151,38 @@ struct Held {
     pen: Pen,
     from: Point,
     at: Point,
-    slop: f64,
+    pointer: Pointer,
     moved: bool,
     off: bool,
     stroke: Stroke,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Pointer {
+    Mouse,
+    Finger,
+    /// The browser has reported a long press.
+    RestingFinger,
 }
 
 impl Gesture {
     /// The pointer went down.
     pub fn press(&mut self, grip: PressTarget, pen: Pen, at: Point) {
         let stroke = Stroke::from(at);
-        self.held = Some(Held { grip, pen, from: at, at, slop: SLOP, moved: false, off: false, stroke });
+        self.held =
+            Some(Held { grip, pen, from: at, at, pointer: Pointer::Mouse, moved: false, off: false, stroke });
     }
 
     /// A finger went down.
     pub fn touch(&mut self, grip: PressTarget, pen: Pen, at: Point) {
         self.press(grip, pen, at);
-        self.held.iter_mut().for_each(|held| held.slop = FINGER_SLOP);
+        self.held.iter_mut().for_each(|held| held.pointer = Pointer::Finger);
+    }
+
+    /// Notes the browser's long press, and returns whether a finger is down. That finger may still drag.
+    pub(crate) fn rest(&mut self) -> bool {
+        let finger = self.held.as_mut().filter(|held| held.pointer != Pointer::Mouse);
+        finger.map(|held| held.pointer = Pointer::RestingFinger).is_some()
     }
 
     /// The pointer moved; `off` means that it is outside the stage. Returns whether the preview changes.
@@ -159,7 +190,8 @@ impl Gesture {
         let Some(held) = &mut self.held else { return false };
         held.at = at;
         held.off = off;
-        held.moved |= held.from.distance(at) > held.slop;
+        let slop = if held.pointer == Pointer::Mouse { SLOP } else { FINGER_SLOP };
+        held.moved |= held.from.distance(at) > slop;
         held.stroke.push(at);
         held.moved
     }
@@ -211,6 +243,7 @@ impl Held {
     fn command(self) -> Option<Command> {
         match self.preview() {
             None if self.moved => None,
+            None if self.pointer == Pointer::RestingFinger => Some(Command::LongPress(self.grip, self.at)),
             None => Some(Command::Click(self.grip, self.at)),
             Some(Preview::Node(id, at)) => Some(Command::MoveNode(id, at)),
             Some(Preview::Message(id, at)) => Some(Command::Retime(id, at)),
@@ -385,6 +418,21 @@ mod tests {
         };
         assert!((angle - FRAC_PI_2).abs() < 1e-9, "{angle}");
         assert_eq!((about, by), (p(100.0, 100.0), Point::default()));
+    }
+
+    #[test]
+    fn a_finger_drags_after_a_long_press_or_asks_for_the_menu_when_it_is_lifted() {
+        let wall = PressTarget::Wall(WALL);
+        let lifted_at = |at| {
+            let mut gesture = Gesture::default();
+            gesture.touch(wall, Pen::None, p(300.0, 200.0));
+            assert!(gesture.rest());
+            gesture.drag(at, false);
+            gesture.release()
+        };
+        assert_eq!(lifted_at(p(305.0, 200.0)), Some(Command::LongPress(wall, p(305.0, 200.0))));
+        assert!(matches!(lifted_at(p(300.0, 260.0)), Some(Command::Edit(Edit::Reshape { .. }))));
+        assert!(!after(wall, Pen::None, &[(300.0, 200.0)]).rest(), "a mouse has a button for the menu");
     }
 
     #[test]

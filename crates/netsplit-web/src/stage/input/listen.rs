@@ -7,15 +7,15 @@ use gloo::events::{EventListener, EventListenerOptions};
 use netsplit_scenarios::sequence::Picture;
 use netsplit_view::geometry::Point;
 use wasm_bindgen::JsCast;
-use web_sys::{Document, Event, KeyboardEvent, MouseEvent, PointerEvent, window};
+use web_sys::{Document, Event, EventTarget, KeyboardEvent, MouseEvent, PointerEvent, window};
 use yew::prelude::{hook, use_effect_with, use_mut_ref};
 
 use super::controller::StageController;
-use super::gesture::{Pen, PressTarget};
+use super::gesture::Pen;
 use super::grip_name::GripName;
 use crate::stage::dom;
 use crate::state::model::Model;
-use crate::state::msg::{Msg, Selection, Tool};
+use crate::state::msg::{Msg, Tool};
 
 /// The controller of the last render, for listeners that live as long as the stage.
 type Latest = Rc<RefCell<Option<StageController>>>;
@@ -43,32 +43,55 @@ fn listen(latest: &Latest) -> Vec<EventListener> {
             }
         })
     };
-    let touched_at = Rc::new(Cell::new(0.0));
-    let since = touched_at.clone();
+    let [touch_start, touch_move] = listen_to_touches(&document, latest);
     vec![
         pointer("pointerdown", press),
         pointer("pointermove", drag),
         pointer("pointerup", release),
         pointer("pointercancel", |controller, _| controller.interrupt()),
         listener(&document, "pointerdown", latest, second_finger),
-        listener(&document, "touchstart", latest, move |_, event| touched_at.set(event.time_stamp())),
-        listener(&document, "touchmove", latest, move |controller, event| {
-            claim_touch(controller, event, event.time_stamp() - since.get() >= HOLD_MS);
-        }),
+        touch_start,
+        touch_move,
+        listener(&document, "contextmenu", latest, ask_for_menu),
         listener(&document, "click", latest, explain_result),
         listener(&document, "keydown", latest, escape),
     ]
 }
 
+/// A touch's events keep going to the element on which it began. A drag may take that out of the document, as it does
+/// with a wall, so the element gets a listener too. Safari heeds that only if the document had one before the touch.
+fn listen_to_touches(document: &Document, latest: &Latest) -> [EventListener; 2] {
+    // When the latest touch began, unless it is left to the browser.
+    let began = Rc::new(Cell::new(None));
+    let on_move = {
+        let began = began.clone();
+        move |controller: &StageController, event: &Event| {
+            if let Some(began) = began.get() {
+                claim_touch(controller, event, event.time_stamp() - began >= HOLD_MS);
+            }
+        }
+    };
+    let on_start = {
+        let (latest, on_move, of_element) = (latest.clone(), on_move.clone(), Cell::new(None));
+        move |controller: &StageController, event: &Event| {
+            let may_drag = controller.is_framed && !controller.scrolls_from(dom::grip_of_event(event));
+            began.set(may_drag.then(|| event.time_stamp()));
+            of_element
+                .set(event.target().map(|element| listener(&element, "touchmove", &latest, on_move.clone())));
+        }
+    };
+    [listener(document, "touchstart", latest, on_start), listener(document, "touchmove", latest, on_move)]
+}
+
 fn listener(
-    document: &Document,
+    target: &EventTarget,
     name: &'static str,
     latest: &Latest,
     handle: impl Fn(&StageController, &Event) + 'static,
 ) -> EventListener {
     let latest = latest.clone();
     EventListener::new_with_options(
-        document,
+        target,
         name,
         EventListenerOptions::enable_prevent_default(),
         move |event| {
@@ -131,12 +154,7 @@ fn explain_result(controller: &StageController, event: &Event) {
 fn claim_touch(controller: &StageController, event: &Event, has_held: bool) {
     let gesture = controller.gesture.borrow();
     let is_meant = has_held || controller.tool != Tool::Hand || gesture.is_sideways();
-    if controller.is_framed
-        && gesture.is_held()
-        && is_meant
-        && event.cancelable()
-        && !controller.scrolls_from(dom::grip_of_event(event))
-    {
+    if gesture.is_held() && is_meant && event.cancelable() {
         event.prevent_default();
     }
 }
@@ -191,15 +209,17 @@ fn escape(controller: &StageController, event: &Event) {
     }
 }
 
-/// The target and position of a right click or long press.
-pub(crate) fn asked_for_menu(controller: &StageController, event: &MouseEvent) -> Option<(Selection, Point)> {
-    let at = dom::pixel(&controller.root, event)?;
-    let selection = match controller.grip(dom::grip_of_event(event), at) {
-        PressTarget::Ground | PressTarget::Palette(_) => return None,
-        PressTarget::Node(id) => Selection::Node(id),
-        PressTarget::Link(link) => Selection::Link(link),
-        PressTarget::Message(id) => Selection::Message(id),
-        PressTarget::Wall(id) | PressTarget::Handle { wall: id, .. } => Selection::Wall(id),
-    };
-    Some((selection, at))
+/// Opens the menu after a right click. A long press fires the same event while the finger is still down, and then the
+/// menu waits until the finger is lifted, because it would end a drag before that has begun.
+fn ask_for_menu(controller: &StageController, event: &Event) {
+    if controller.gesture.borrow_mut().rest() {
+        return event.prevent_default();
+    }
+    let pointer = event.dyn_ref::<MouseEvent>().filter(|_| dom::is_of(&controller.root, event));
+    let Some(at) = pointer.and_then(|pointer| dom::pixel(&controller.root, pointer)) else { return };
+    if let Some(selection) = controller.grip(dom::grip_of_event(event), at).selection() {
+        event.prevent_default();
+        controller.interrupt();
+        controller.menu(selection, at);
+    }
 }
