@@ -536,11 +536,14 @@
       if (isSeen && this.#resumes) {
         this.#resumes = false;
         this.play();
-      } else if (!isSeen && (await this.getState()).playing && !this.#isSeen) {
+      } else if (!isSeen && (await this.#isPlaying()) && !this.#isSeen) {
         this.#resumes = true;
         this.pause();
       }
     }
+
+    // A lab that has not opened its run has no state, and has reported why.
+    #isPlaying() { return this.getState().then(({ playing }) => playing, () => false); }
 
     // ---- Changes --------------------------------------------------------------------------------------------
 

@@ -188,6 +188,7 @@ parts! {
     /// All dialogs except the gallery, and the actions that they start.
     DIALOGS: Dialogs = dialogs in dialogs {
         content: fn(&AppHandle, &Dialog) -> Option<Html> = dialog::content,
+        open_linked_file: fn(&AppHandle) = crate::embed::linked_file::open,
         compare: fn(&mut Model, CompareWith) -> Result<Effects, Missing> = Model::compare,
         find_parting: fn(&mut Model) = Model::find_parting,
     }

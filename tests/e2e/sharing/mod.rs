@@ -4,6 +4,7 @@ mod bad_links;
 pub(crate) mod command_line;
 pub(crate) mod drawn_fences;
 mod embed;
+mod embedded_files;
 mod fences;
 mod import;
 mod local_links;

@@ -53,7 +53,6 @@ async fn a_lab_shows_the_lesson_file_that_lies_beside_its_course_page() {
         let frame = "document.querySelector('netsplit-lab').shadowRoot?.querySelector('.live iframe')";
         page.until("the lab is ready", frame).await;
         page.enter(frame).await;
-        page.click("button(/^Fetch it$/)").await;
         page.until("the lesson is shown", &shows(".lesson h3", "/A cluster at work/")).await;
     })
     .await;

@@ -20,6 +20,7 @@ pub mod host_session;
 pub mod inline;
 pub mod keyboard_exit;
 pub mod keys;
+pub(crate) mod linked_file;
 pub mod observers;
 pub(crate) mod overlay;
 pub mod progress;

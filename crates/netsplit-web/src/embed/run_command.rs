@@ -28,6 +28,11 @@ pub fn run_command(
     match command {
         HostCommand::Load(fragment) => load(model, Msg::Open(fragment, Origin::Host)),
         HostCommand::LoadDocument(text) => load(model, Msg::OpenDocument { text, fragment: "#".to_owned() }),
+        HostCommand::Theme(theme) => {
+            let effects = model.update(Msg::Theme(theme));
+            (effects, Ok(answer(model)))
+        }
+        _ if model.ui().is_blank => (Effects::default(), Err(why_not_opened(model))),
         HostCommand::ExportSvg => (Effects::default(), picture(model).map(|svg| json!({ "svg": svg }))),
         HostCommand::GetState => (Effects::default(), Ok(answer(model))),
         HostCommand::Play if model.playback().playing() => (Effects::default(), Ok(answer(model))),
@@ -53,10 +58,6 @@ pub fn run_command(
                 Err(reason) => (Effects::default(), Err(reason)),
             }
         }
-        HostCommand::Theme(theme) => {
-            let effects = model.update(Msg::Theme(theme));
-            (effects, Ok(answer(model)))
-        }
     }
 }
 
@@ -64,15 +65,21 @@ fn answer(model: &Model) -> Value {
     json!({ "playing": model.playback().playing(), "state": state(model) })
 }
 
-/// Opens a run. If that fails, the newest notice holds the reason.
+/// Opens a run.
 fn load(model: &mut Model, msg: Msg) -> (Effects, Result<Value, String>) {
     let runs = model.runs();
     let effects = model.update(msg);
-    if model.runs() != runs {
-        return (effects, Ok(answer(model)));
-    }
-    let reason = model.ui().notices.last().map(|notice| notice.text.clone());
-    (effects, Err(reason.unwrap_or_else(|| say!("Nothing was opened.").to_owned())))
+    // A file that cannot be fetched is reported later, as an error.
+    let opens = model.runs() != runs || model.ui().linked_file.is_some();
+    (effects, if opens { Ok(answer(model)) } else { Err(why_not_opened(model)) })
+}
+
+fn why_not_opened(model: &Model) -> String {
+    model
+        .ui()
+        .notices
+        .last()
+        .map_or_else(|| say!("Nothing was opened.").to_owned(), |notice| notice.text.clone())
 }
 
 fn moved(model: &mut Model, msg: Msg, clock: &dyn Fn() -> f64) -> (Effects, Result<Value, String>) {

@@ -19,19 +19,22 @@ const CLASS_MEGABYTES: u32 = 20;
 /// Fetches a document and opens it.
 pub fn fetch(app: &AppHandle, address: String, fragment: String) {
     let app = app.clone();
-    wasm_bindgen_futures::spawn_local(async move {
-        app.send(match fetched(&address).await {
-            Some(Ok(text)) => Msg::OpenDocument { text, fragment },
-            Some(Err(reason)) => not_opened(&address, reason),
-            None => Msg::Warn(
-                say!(
-                    "The file could not be fetched: it does not exist, or its site does not allow other \
-                      pages to read it."
-                )
-                .to_owned(),
-            ),
-        });
-    });
+    wasm_bindgen_futures::spawn_local(async move { app.send(fetched_document(&address, fragment).await) });
+}
+
+/// The message that opens the document at a URL, or says why it cannot be opened.
+pub(crate) async fn fetched_document(address: &str, fragment: String) -> Msg {
+    match fetched(address).await {
+        Some(Ok(text)) => Msg::OpenDocument { text, fragment },
+        Some(Err(reason)) => not_opened(address, reason),
+        None => Msg::Warn(
+            say!(
+                "The file could not be fetched: it does not exist, or its site does not allow other pages to \
+                 read it."
+            )
+            .to_owned(),
+        ),
+    }
 }
 
 async fn fetched(address: &str) -> Option<Result<String, NotText>> {

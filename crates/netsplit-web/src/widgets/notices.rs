@@ -24,6 +24,21 @@ pub fn notices(app: &AppHandle, ui: &Ui) -> Html {
     }
 }
 
+/// All that an embedded page shows while it has no run.
+pub(crate) fn instead_of_run(app: &AppHandle, ui: &Ui) -> Html {
+    html! {
+        <div class="app blank">
+            if ui.linked_file.is_some() || ui.is_behind_address() {
+                { awaited(app) }
+            } else if ui.notices.is_empty() {
+                <p class="awaited">{ say!("Nothing was opened.") }</p>
+            } else {
+                { notices(app, ui) }
+            }
+        </div>
+    }
+}
+
 /// The placeholder in a dialog whose part is not loaded yet.
 pub(crate) fn awaited(app: &AppHandle) -> Html {
     let progress = || html! { <progress aria-label={say!("Loading…")} /> };
@@ -57,6 +72,10 @@ fn line(app: &AppHandle, notice: &Notice, waiting: usize) -> Html {
         NoticeTone::Bad => "bad",
         NoticeTone::Told | NoticeTone::Listed => "told",
     };
+    // An embedded page would have no way back to its table, or nothing left to show.
+    let stays = app.read(|model| {
+        model.options().embed && notice.offers.contains(&Offer::Sites) || model.ui().is_blank && waiting == 0
+    });
     html! {
         <div class={classes!("notice", tone)}>
             if notice.tone == NoticeTone::Listed {
@@ -67,12 +86,11 @@ fn line(app: &AppHandle, notice: &Notice, waiting: usize) -> Html {
             } else {
                 <p class="what">{ &notice.text }</p>
             }
-            { for notice.offers.iter().map(|offer| offered(app, *offer)) }
+            { for app.read(|model| model.offers_of(notice)).iter().map(|offer| offered(app, *offer)) }
             if waiting > 0 {
                 <span class="soft">{ say!("{waiting, plural, one {# more notice} other {# more notices}}", waiting) }</span>
             }
-            // An embedded page has no other way back.
-            if !notice.offers.contains(&Offer::Sites) || !app.read(|model| model.options().embed) {
+            if !stays {
                 { icon_button(Icon::Close, say!("Dismiss"), app.sends(Msg::Dismiss(notice.id))) }
             }
         </div>

@@ -309,3 +309,42 @@ fn claims_are_kept_back_until_somebody_says_what_they_expect() {
     assert!(model.keeps_verdict(), "another run is another question");
     assert!(!embedded().keeps_verdict());
 }
+
+#[test]
+fn an_embed_that_cannot_open_its_link_has_only_the_error() {
+    for query in ["?embed=1", "?embed=1&lock=all"] {
+        for link in ["#s=z1.cut", "#scenario=no/such", "#sequence=z1.cut", "#lesson=no-such", "#seed=x"] {
+            let mut model = page(query, link);
+            let notice = model.ui().shown_notice().unwrap().clone();
+            assert!(model.ui().is_blank && model.offers_of(&notice).is_empty(), "{link}");
+            assert!(!notice.text.contains("unchanged"), "{notice:?}");
+            for command in [HostCommand::Do("crash:n1".to_owned()), HostCommand::Play, HostCommand::GetState]
+            {
+                assert_eq!(does(&mut model, command), Err(notice.text.clone()));
+            }
+            assert!(does(&mut model, HostCommand::Load("#scenario=raft/lab".to_owned())).is_ok());
+            assert!(!model.ui().is_blank);
+        }
+    }
+}
+
+#[test]
+fn an_embed_shows_whatever_its_link_opens() {
+    for link in ["", "#scenario=raft/lab", "#lesson=first-cut", "#lesson=cap/2", "#sites=3+2"] {
+        assert!(!page("?embed=1", link).ui().is_blank, "{link}");
+    }
+    let mut model = page("?embed=1&lock=all", "#src=https://example.org/two.json");
+    assert!(model.ui().is_blank && model.ui().linked_file.is_some() && model.ui().dialog.is_none());
+    let text = r#"{"protocol": "raft", "nodes": 2}"#.to_owned();
+    model.update(Msg::OpenDocument { text, fragment: "#src=https://example.org/two.json".to_owned() });
+    assert!(!model.ui().is_blank);
+}
+
+#[test]
+fn a_refusal_offers_no_scenario_that_the_lock_forbids() {
+    for (query, has_offers) in [("?embed=1", true), ("?embed=1&lock=scenario", false)] {
+        let mut model = page(query, "#scenario=raft/lab");
+        assert!(does(&mut model, HostCommand::Load("#s=z1.cut".to_owned())).is_err());
+        assert_eq!(!model.offers_of(model.ui().shown_notice().unwrap()).is_empty(), has_offers);
+    }
+}

@@ -6,11 +6,17 @@ use yew::html::Scope;
 use super::{App, Wake};
 use crate::browser::loading;
 use crate::embed::host_session::{self, HostSession, HostSessionEvent};
+use crate::parts::DIALOGS;
 use crate::state::model::teaching::not_kept::NotKept;
 
 impl App {
     /// Starts the session, handles the host's requests, and reports changes to it.
     pub(crate) fn serve_host(&mut self, link: &Scope<Self>) {
+        self.open_linked_file();
+        // The host's requests are about the run in that file.
+        if self.awaits_file() {
+            return;
+        }
         let begin = || self.handle.read(|model| HostSession::begin(model, &link.callback(Wake::HostSession)));
         let Some(mut visit) = self.visit.take().or_else(begin) else {
             return self.handle.write(|model| model.hear_of_keeping(Err(NotKept::Unanswered)));
@@ -20,17 +26,30 @@ impl App {
         }
         self.handle.read(|model| visit.follow(model));
         self.visit = Some(visit);
+        self.open_linked_file();
+    }
+
+    fn awaits_file(&self) -> bool {
+        self.handle.read(|model| model.ui().linked_file.is_some())
+    }
+
+    fn open_linked_file(&self) {
+        if self.awaits_file()
+            && let Some(dialogs) = loading::need(&DIALOGS)
+        {
+            (dialogs.open_linked_file)(&self.handle);
+        }
     }
 
     /// Handles events in order, even if one must wait for a part: a host that sends `load` and then `play`
     /// means to play the run it loaded.
     fn hear_host(&mut self, visit: &mut HostSession) -> Result<(), Missing> {
-        loop {
+        while !self.awaits_file() {
             if let Some(HostSessionEvent::Heard(asked)) = self.from_host.front() {
                 host_session::needs(asked)?;
             }
             match self.from_host.pop_front() {
-                None => return Ok(()),
+                None => break,
                 Some(HostSessionEvent::Heard(asked)) => {
                     let effects = self.handle.write(|model| visit.hear(asked, model));
                     self.perform(effects);
@@ -45,5 +64,6 @@ impl App {
                 Some(HostSessionEvent::Leave) => self.handle.write(|model| visit.leave(model)),
             }
         }
+        Ok(())
     }
 }

@@ -16,7 +16,7 @@ use crate::state::layout::{Header, Part};
 use crate::state::model::{Model, Ui};
 use crate::state::stage_contract::{Side, StageProps};
 use crate::transport::{Transport, TransportProps};
-use crate::widgets::notices::notices;
+use crate::widgets::notices::{instead_of_run, notices};
 use crate::{dialog, embed};
 
 impl App {
@@ -30,6 +30,9 @@ impl App {
 
     fn draw_model(&self, model: &Model) -> Html {
         let (ui, app, layout) = (model.ui(), &self.handle, &self.layout);
+        if ui.is_blank {
+            return html! { <>{ instead_of_run(app, ui) }{ self.spoken(ui) }{ dialog::open(app, ui) }</> };
+        }
         let stage = self.stage_props(model);
         let has_panel =
             ui.map_editing.is_some() || ui.sheet.is_some_and(|panel| model.shown_panels().has(panel));

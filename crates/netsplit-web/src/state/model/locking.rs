@@ -10,8 +10,9 @@ use netsplit_view::panels::no_effect::in_vain;
 use netsplit_view::stage::wall::owns_wall;
 use netsplit_words::say;
 
+use super::opening::WAYS_OUT;
 use super::sequence::SequenceChange;
-use super::{CompareWith, Model};
+use super::{CompareWith, Model, Notice, Offer};
 use crate::state::lab::Setting;
 use crate::state::msg::{Dialog, Msg, Origin, Selection, Tool};
 use crate::state::options::{Controls, Lock};
@@ -95,6 +96,12 @@ impl Model {
     pub(crate) fn sequence_lock(&self) -> Option<&'static str> {
         let locks = [Lock::Scenario, Lock::Params, Lock::Flaws, Lock::Script, Lock::Faults, Lock::Requests];
         locks.into_iter().find_map(|lock| self.closed(lock))
+    }
+
+    /// The actions of a notice that the reader may take. An article's text would not fit another run.
+    pub fn offers_of(&self, notice: &Notice) -> &'static [Offer] {
+        let keeps_run = self.ui.is_blank || self.closed(Lock::Scenario).is_some();
+        if keeps_run && notice.offers == WAYS_OUT { &[] } else { notice.offers }
     }
 
     /// Whether the options allow the tools, and so the wall.

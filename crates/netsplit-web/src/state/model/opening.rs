@@ -18,6 +18,7 @@ use netsplit_sim::run::Stopped;
 use netsplit_view::format;
 use netsplit_words::say;
 
+use super::ui::LinkedFile;
 use super::{Address, Effects, Model, NoticeTone, Offer, Ui, Versus};
 use crate::browser::language;
 use crate::parts::{CONTROLS, LESSONS, SEQUENCES};
@@ -29,10 +30,10 @@ use crate::state::session::{Act, Session};
 use crate::state::stage_contract::Side;
 
 /// The actions offered when a link cannot be opened.
-const WAYS_OUT: &[Offer] = &[Offer::Paste, Offer::Gallery, Offer::StartEmpty];
+pub(super) const WAYS_OUT: &[Offer] = &[Offer::Paste, Offer::Gallery, Offer::StartEmpty];
 
 /// Builds the model that the URL asks for. A bad link gives a scenario of the gallery, paused at its start, with an
-/// error notice; it never silently opens something else.
+/// error notice; it never silently opens something else. An embedded page shows only the notice.
 pub fn cold_start(fragment: &str, options: Options, still: bool) -> Model {
     let still = match options.motion {
         Motion::Auto => still,
@@ -118,7 +119,12 @@ impl Model {
             Err(error) => return Ok(self.ui.refuse(&error.to_string())),
         };
         if let Source::Address(address) = fragment.source {
-            self.ui.dialog = Some(Dialog::Fetch { address, fragment: text.to_owned() });
+            let fragment = text.to_owned();
+            if self.options.embed {
+                self.ui.linked_file = Some(LinkedFile::Named { address, fragment });
+            } else {
+                self.ui.dialog = Some(Dialog::Fetch { address, fragment });
+            }
             return Ok(Effects::default());
         }
         if let Some(item) = fragment.take_sites() {
@@ -146,6 +152,16 @@ impl Model {
             self.ui.notify(NoticeTone::Told, remark, &[]);
         }
         Ok(if is_of_cell && effects.link { self.watch_cell(effects) } else { effects })
+    }
+
+    /// Notes that the linked file is on its way.
+    pub(crate) fn request_linked_file(&mut self) {
+        self.ui.linked_file = Some(LinkedFile::Requested);
+    }
+
+    /// Notes that the request has ended. A file that was named since is still to be opened.
+    pub(crate) fn settle_linked_file(&mut self) {
+        self.ui.linked_file.take_if(|file| *file == LinkedFile::Requested);
     }
 
     fn open_draft(&mut self, draft: Result<String, LinkError>) {
@@ -334,6 +350,7 @@ impl Ui {
         Self {
             theme: options.theme,
             is_presenting: options.present,
+            is_blank: options.embed,
             drawer: panels.first_like(Panel::Log),
             side: panels.first_like(Panel::Inspector),
             ..Self::default()
@@ -348,7 +365,12 @@ impl Ui {
     }
 
     pub(super) fn refuse(&mut self, sentence: &str) -> Effects {
-        let text = say!("{error}. The run on the page is unchanged.", error = format::capital(sentence));
+        let error = format::capital(sentence);
+        let text = if self.is_blank {
+            say!("{error}.", error)
+        } else {
+            say!("{error}. The run on the page is unchanged.", error)
+        };
         self.notify(NoticeTone::Bad, text, WAYS_OUT);
         Effects::default()
     }

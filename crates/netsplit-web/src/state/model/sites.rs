@@ -24,6 +24,7 @@ impl Model {
             Origin::Inside if self.shown_sites().is_none() => Address::Push,
             Origin::Inside | Origin::Host => Address::Replace,
         };
+        self.ui.is_blank = false;
         self.ui.last_sites = Rc::clone(&item);
         self.ui.dialog = Some(Dialog::Sites(item));
         Effects { address, ..Effects::default() }

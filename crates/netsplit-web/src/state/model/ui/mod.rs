@@ -36,6 +36,20 @@ pub struct Draft {
     pub mistake: String,
 }
 
+/// A file that a link names with `src`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LinkedFile {
+    /// It is not yet decided whether the reader is asked.
+    Named {
+        /// The file's URL.
+        address: String,
+        /// The link's whole fragment.
+        fragment: String,
+    },
+    /// It is being fetched.
+    Requested,
+}
+
 /// The UI state: which parts of the run are shown, and how.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Ui {
@@ -97,6 +111,11 @@ pub struct Ui {
     pub told: (u32, String),
     /// The interrupting announcement, for a property violation.
     pub urgent: (u32, String),
+    /// Whether an embedded page has not opened what its host asked for. The model's run is then a placeholder, which
+    /// neither the reader nor the host gets to see.
+    pub is_blank: bool,
+    /// The file that an embedded page is to open.
+    pub linked_file: Option<LinkedFile>,
     pub(super) next_notice: u32,
     /// Whether *Find a run* has been opened, which gives it a tab.
     pub(super) has_opened_find: bool,
@@ -138,6 +157,8 @@ impl Default for Ui {
             notices: Vec::new(),
             told: (0, String::new()),
             urgent: (0, String::new()),
+            is_blank: false,
+            linked_file: None,
             next_notice: 0,
             has_opened_find: false,
             lab_series: None,
@@ -183,6 +204,7 @@ impl Ui {
     pub(super) fn forget_run(&mut self, record: &RunRecord) {
         self.selection = None;
         self.dialog = None;
+        self.is_blank = false;
         (self.summary, self.greets) = (None, false);
         self.zoom = None;
         self.line = None;
