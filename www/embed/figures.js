@@ -92,8 +92,12 @@
     if (data.type === 'failed') return stopEngine();
     const { current } = engine;
     Object.assign(engine, { isReady: true, current: undefined });
-    if (data.error) current?.fail(data.error);
-    else current?.show(data);
+    try {
+      if (data.error) current?.fail(data.error);
+      else current?.show(data);
+    } catch (error) {
+      current?.fail(String(error));
+    }
     work();
   });
 
@@ -118,10 +122,27 @@
   });
 
   /**
-   * The engine writes all text as text, and no script or address.
-   * @param {string} file
+   * The engine writes all text as text, and no script or address, so its files can be trusted. Under Trusted Types, only
+   * a host with a default policy loads this script, and that policy may refuse or alter them.
+   * @returns {{ createHTML(file: string): string } | undefined}
    */
-  const svgOf = (file) => new DOMParser().parseFromString(file, 'image/svg+xml').documentElement;
+  function ownPolicy() {
+    const { trustedTypes } = /** @type {any} */ (window);
+    if (!trustedTypes?.defaultPolicy) return;
+    try {
+      return trustedTypes.createPolicy('netsplit', { createHTML: String });
+    } catch {
+      // The host lists the names that it allows, which leaves the decision to its default policy.
+    }
+  }
+  const policy = ownPolicy();
+
+  /** @param {string} file */
+  function svgOf(file) {
+    const parsed = new DOMParser().parseFromString(policy?.createHTML(file) ?? file, 'image/svg+xml');
+    if (parsed.querySelector('parsererror')) throw new Error('the site has altered the picture');
+    return parsed.documentElement;
+  }
 
   /** @param {string} className */
   const box = (className) => Object.assign(document.createElement('div'), { className });
@@ -196,8 +217,8 @@
     /** @param {Drawn} drawn */
     show(drawn) {
       if (!this.isConnected) return;
-      this.#drawn = drawn;
       this.#paper.replaceChildren(svgOf(drawn.paper));
+      this.#drawn = drawn;
       this.lab.toggleAttribute('data-paper', true);
       if (!drawn.screen) return;
       const open = button(drawn.labels.open ?? '', () => {

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 
 use crate::appearance::look::out_of_sight;
 use crate::harness::{Host, Page, dist, tell};
+use crate::sharing::drawn_fences::in_picture;
 
 /// The URL suffix that these labs open with.
 const RUN: &str = "embed=1#scenario=raft/minority-leader@1&step=60";
@@ -224,6 +225,29 @@ async fn under_trusted_types_a_fence_becomes_a_frame() {
         page.visit(&host).await;
         page.enter_figure("document.querySelector('netsplit-lab')").await;
         page.until("the message is drawn", "all('.diagram-arrow').length > 0").await;
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn under_a_default_policy_only_for_scripts_a_fence_becomes_a_figure() {
+    const IS_LIVE: &str = "all('netsplit-lab')[0].shadowRoot.querySelector('.live')";
+    tell("fence-under-a-default-policy", async |story| {
+        story.fails_on_purpose();
+        let head = format!(
+            "<script>trustedTypes.createPolicy('default', {{ createScriptURL: (url) => url }});</script>\
+             <script src={}embed.js></script>",
+            netsplit()
+        );
+        let html = host_page(&head, "<pre class=netsplit>messages A B\nA sends m to B</pre>");
+        let page = story.cold().await;
+        // A host that lists the names of its policies gets a frame instead of a picture.
+        for (names, figure) in [("*", in_picture(0, ".screen svg")), ("default", IS_LIVE.to_owned())] {
+            let policy = format!("require-trusted-types-for 'script'; trusted-types {names}");
+            let host = Host::new().with_page("/", &*html).with_header("Content-Security-Policy", &policy);
+            page.visit(&host.open("localhost")).await;
+            page.until("the fence is a figure", &figure).await;
+        }
     })
     .await;
 }
