@@ -49,6 +49,7 @@ mod requirement;
 mod roll;
 mod search_report;
 mod sequence_report;
+mod site_tool;
 mod source;
 mod splice;
 mod staleness;

@@ -81,14 +81,14 @@ fn a_picture_stays_in_its_container_and_apart_from_its_neighbours() {
     ] {
         let folder = folder("containers", notes.as_bytes());
         assert_eq!(built(&folder, "out.md", &[]).code, 0, "{notes}");
-        assert_eq!(text(&folder, "out.md"), expected.replace('@', "![cp 2](./out-1.svg \"Netsplit\")"));
+        assert_eq!(text(&folder, "out.md"), expected.replace('@', "![cp 2](./out-1.svg \"Netsplit\")&#32;"));
     }
 }
 
 #[test]
 fn a_document_in_utf16_becomes_one_in_utf8() {
     let [notes, expected] =
-        ["Größe\n\n```netsplit\ncp Ä B\n```\n", "Größe\n\n![cp Ä B](./out-1.svg \"Netsplit\")\n"];
+        ["Größe\n\n```netsplit\ncp Ä B\n```\n", "Größe\n\n![cp Ä B](./out-1.svg \"Netsplit\")&#32;\n"];
     let encodings: [fn(&str) -> Vec<u8>; 3] = [
         |text| text.as_bytes().to_vec(),
         |text| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect(),

@@ -49,6 +49,7 @@ mod sequence_models;
 mod sequences;
 mod sheets;
 mod shell;
+mod site_tools;
 mod sites;
 mod sites_arithmetic;
 mod sites_relations;
