@@ -22,6 +22,10 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 24
+      # Quarto comes from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - name: Test
         # The container runs as root, but HOME and the clone belong to the runner's user. Firefox does not start in
         # another user's HOME, and git does not read another user's repository.

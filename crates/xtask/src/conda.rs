@@ -1,7 +1,8 @@
-//! Prebuilt programs from conda-forge, used if micromamba is installed. Each has a slower fallback.
+//! Prebuilt programs from conda-forge, used if micromamba is installed. Each but Quarto has a slower fallback.
 
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use anyhow::Result;
 
@@ -23,13 +24,24 @@ pub(crate) fn try_install(workspace: &Workspace, package: &str, version: &str) -
     if shell::find(workspace, PROGRAM).is_none() {
         return Ok(());
     }
-    let mut create = shell::command(workspace, PROGRAM)?;
-    create.args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge"]);
-    create.arg("--prefix").arg(root(workspace).join(package)).arg(format!("{package}={version}"));
-    if let Err(why) = shell::run(&mut create) {
+    if let Err(why) = install(workspace, &root(workspace).join(package), package, version) {
         println!("{why:#}, so {package} comes from another source");
     }
     Ok(())
+}
+
+/// Installs a package in the environment at `prefix`.
+pub(crate) fn install(workspace: &Workspace, prefix: &Path, package: &str, version: &str) -> Result<()> {
+    let mut create = shell::command(workspace, PROGRAM)?;
+    create.args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge"]);
+    shell::run(create.arg("--prefix").arg(prefix).arg(format!("{package}={version}")))
+}
+
+/// Creates a command that runs with the variables which the environment at `prefix` sets.
+pub(crate) fn command(workspace: &Workspace, prefix: &Path, program: &str) -> Result<Command> {
+    let mut run = shell::command(workspace, PROGRAM)?;
+    run.args(["run", "--prefix"]).arg(prefix).arg(program);
+    Ok(run)
 }
 
 fn root(workspace: &Workspace) -> PathBuf {

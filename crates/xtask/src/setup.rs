@@ -5,6 +5,7 @@ use std::thread;
 
 use anyhow::{Result, ensure};
 
+use crate::courses::quarto;
 use crate::workspace::Workspace;
 use crate::{bindgen_programs, browsers, cargo_tools, npm, python, rust, shell, system};
 
@@ -26,15 +27,16 @@ pub(crate) enum Need {
     PythonPackages,
     CoursePackages,
     Pandoc,
+    Quarto,
 }
 
 use Need::{
     Browser, Clippy, CoursePackages, Firefox, Geckodriver, MdBook, NpmPackages, Pandoc, PythonPackages,
-    Rustfmt, Trunk, WasmBindgen, WasmPack, WasmTarget, WebKit,
+    Quarto, Rustfmt, Trunk, WasmBindgen, WasmPack, WasmTarget, WebKit,
 };
 
-/// What `cargo xtask setup` installs. `CoursePackages` and `Pandoc` are large and only build the course samples, so
-/// those install them when they are built.
+/// What `cargo xtask setup` installs. `CoursePackages`, `Pandoc` and `Quarto` are large and only build the course
+/// samples, so those install them when they are built.
 pub(crate) const EVERYTHING: [Need; 13] = [
     Rustfmt,
     Clippy,
@@ -119,6 +121,7 @@ impl Need {
             Pandoc => {
                 "Pandoc with rsvg-convert and pdflatex, which make a sample PDF, and pdftotext to read it"
             }
+            Quarto => "Quarto, which builds a course sample",
         }
     }
 
@@ -156,6 +159,7 @@ impl Need {
             Pandoc => ["pandoc", "rsvg-convert", "pdflatex", "pdftotext"]
                 .iter()
                 .all(|program| shell::find(workspace, program).is_some()),
+            Quarto => quarto::is_installed(workspace)?,
         })
     }
 
@@ -176,6 +180,7 @@ impl Need {
             PythonPackages => python::install(workspace),
             CoursePackages => npm::install_course_packages(workspace),
             Pandoc => system::PANDOC.install(workspace),
+            Quarto => quarto::install(workspace),
         }
     }
 }

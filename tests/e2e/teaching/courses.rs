@@ -6,6 +6,8 @@ mod notes;
 use std::env;
 use std::path::PathBuf;
 
+use serde_json::json;
+
 use crate::harness::{Host, Page, Story, tell};
 
 /// The folder of a built sample.
@@ -206,6 +208,7 @@ fn every_sample_has_the_same_markdown() {
     for copy in [
         include_str!("../../../courses/mdbook/src/majorities.md"),
         include_str!("../../../courses/mkdocs/docs/majorities.md"),
+        include_str!("../../../courses/quarto/weeks/majorities.qmd"),
         include_str!("../../../courses/sphinx/majorities.md"),
     ] {
         assert_eq!(copy, include_str!("../../../courses/reveal/majorities.md"));
@@ -230,4 +233,36 @@ async fn fences_in_sphinx() {
 #[tokio::test]
 async fn fences_in_reveal() {
     tell("fences-reveal", async |story| try_figure(story, "reveal", "").await).await;
+}
+
+#[tokio::test]
+async fn fences_in_quarto() {
+    tell("fences-quarto", async |story| try_figure(story, "quarto", "weeks/majorities.html").await).await;
+}
+
+#[tokio::test]
+async fn pictures_in_quarto_have_alternative_texts_and_references() {
+    tell("pictures-quarto", async |story| {
+        let page = story.cold().await;
+        page.visit(&sample("quarto")).await;
+        page.until("the pictures have loaded", "all('main img').filter((image) => image.naturalWidth).length === 3").await;
+        let alternatives = json!([
+            "raft S1 S2 S3; S1 is elected",
+            "quorums Oslo Lima Pune; set r=1, w=1; cut Oslo > Pune; Oslo writes new; Pune reads; expect the read returns nothing",
+            "messages Ada Ben; set clocks=vector; Ada sends hello to Ben",
+        ]);
+        assert_eq!(page.look("all('main img').map((image) => image.alt)").await, alternatives);
+        let captions = page.look("all('figcaption').map((caption) => tidy(caption.textContent))").await;
+        assert_eq!(captions, json!(["Figure 1: An election", "Listing 1: A stale read"]));
+        let references = "all('.quarto-xref').map((link) => \
+            [tidy(link.textContent), document.querySelector(link.hash + ' img').alt.split(' ')[0]])";
+        assert_eq!(page.look(references).await, json!([["Figure 1", "raft"], ["Listing 1", "quorums"]]));
+        page.picture("pictures-quarto").await;
+
+        page.click("all('main img')[0]").await;
+        page.enter_figure("all('[data-picture]')[0]").await;
+        page.click("button(/^Next/)").await;
+        page.until_line_says("S1 is elected").await;
+    })
+    .await;
 }

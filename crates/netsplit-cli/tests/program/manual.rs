@@ -13,7 +13,8 @@ use crate::shell::{file, file_with, netsplit, shell_in};
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 
 /// The files that the examples expect a reader to have, and the sources they are copied from.
-const FILES: [(&str, &str); 11] = [
+const FILES: [(&str, &str); 12] = [
+    ("_index.qmd", "courses/quarto/_index.qmd"),
     ("clocks.netsplit", "crates/netsplit-scenarios/sequences/vector-clocks.netsplit"),
     ("notes.md", "docs/sequences.md"),
     ("figure-8.netsplit", "tests/sequences/paper/figure-8.netsplit"),

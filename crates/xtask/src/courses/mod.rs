@@ -1,8 +1,9 @@
 //! The course material samples: each is built according to its recipe, with the page included among its files.
 
 mod notes;
+pub(crate) mod quarto;
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 
@@ -11,8 +12,14 @@ use crate::workspace::Workspace;
 use crate::{files, python, shell};
 
 /// The packages that provide the tools. Marp prints with a browser.
-const NEEDS: [Need; 5] =
-    [Need::PythonPackages, Need::NpmPackages, Need::CoursePackages, Need::Pandoc, Need::Browser];
+const NEEDS: [Need; 6] = [
+    Need::PythonPackages,
+    Need::NpmPackages,
+    Need::CoursePackages,
+    Need::Pandoc,
+    Need::Quarto,
+    Need::Browser,
+];
 
 /// How one sample is built.
 struct Recipe {
@@ -25,11 +32,12 @@ struct Recipe {
     build: fn(&Workspace, &Sample) -> Result<()>,
 }
 
-const CHAPTERS: [Recipe; 4] = [
+const CHAPTERS: [Recipe; 5] = [
     Recipe { name: "mdbook", tool: "mdbook", page: "src/netsplit", build: mdbook },
     Recipe { name: "mkdocs", tool: "mkdocs", page: "docs/netsplit", build: mkdocs },
     Recipe { name: "sphinx", tool: "sphinx", page: "_static/netsplit", build: sphinx },
     Recipe { name: "reveal", tool: "reveal", page: "netsplit", build: reveal },
+    Recipe { name: "quarto", tool: "quarto", page: "netsplit", build: quarto::build },
 ];
 
 /// A sample that is being built.
@@ -67,6 +75,13 @@ pub(crate) fn build(workspace: &Workspace) -> Result<()> {
 /// Returns the output folder of the samples, which has one subfolder per sample.
 pub(crate) fn folder(workspace: &Workspace) -> PathBuf {
     workspace.path("target/courses")
+}
+
+/// Writes a copy of a document with pictures in the place of its fences.
+fn picture(workspace: &Workspace, document: &Path, copy: &Path, options: &str) -> Result<()> {
+    // Omit `--package` so that the build artifacts of the native tests are reused.
+    let mut netsplit = shell::cargo(workspace, "run --quiet --bin netsplit -- picture")?;
+    shell::run(netsplit.arg(document).arg("--out").arg(copy).args(options.split(' ')))
 }
 
 fn mdbook(workspace: &Workspace, sample: &Sample) -> Result<()> {

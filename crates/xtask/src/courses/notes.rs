@@ -6,7 +6,7 @@ use std::process::Command;
 
 use anyhow::{Context, Result};
 
-use super::{Recipe, Sample, folder};
+use super::{Recipe, Sample, folder, picture};
 use crate::workspace::Workspace;
 use crate::{browsers, files, shell};
 
@@ -69,22 +69,18 @@ fn pandoc(workspace: &Workspace, sample: &Sample) -> Result<()> {
     files::copy(&sample.source, &sample.built)?;
     files::copy(&workspace.path(NOTES), &sample.built.join("notes.md"))?;
     let html = "--standalone --metadata pagetitle=Notes --include-in-header head.html";
-    let pictures = "pictures.md --from markdown-implicit_figures";
     let run = |words: String| {
         shell::run(shell::command(workspace, "pandoc")?.args(words.split(' ')).current_dir(&sample.built))
     };
     run(format!("notes.md {html} --output index.html"))?;
     make_pictures(workspace, sample, "--page netsplit/ --theme print")?;
-    run(format!("{pictures} {html} --output pictures.html"))?;
-    run(format!("{pictures} --output notes.pdf"))
+    run(format!("pictures.md {html} --output pictures.html"))?;
+    run("pictures.md --output notes.pdf".to_owned())
 }
 
 /// Turns notes.md of a built sample into pictures.md and its pictures.
 fn make_pictures(workspace: &Workspace, sample: &Sample, options: &str) -> Result<()> {
-    // Omit `--package` so that the build artifacts of the native tests are reused.
-    let mut netsplit = shell::cargo(workspace, "run --quiet --bin netsplit -- picture")?;
-    netsplit.arg(sample.built.join("notes.md")).arg("--out").arg(sample.built.join("pictures.md"));
-    shell::run(netsplit.args(options.split(' ')))
+    picture(workspace, &sample.built.join("notes.md"), &sample.built.join("pictures.md"), options)
 }
 
 fn read_notes(workspace: &Workspace) -> Result<String> {
