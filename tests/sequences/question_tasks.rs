@@ -126,6 +126,8 @@ fn the_task_is_the_same_whatever_the_answer() {
 fn the_authors_own_task_is_shown_in_place_of_the_usual_one() {
     for task in [
         "Give the vector clock of each event.",
+        "Which event is first? (3 points)",
+        "(b) Give the time of a. [2 marks]",
         "Clocks: label every event",
         "Which event is first? Justify your answer.",
         "Task: l’horloge de chaque événement.",
@@ -134,7 +136,13 @@ fn the_authors_own_task_is_shown_in_place_of_the_usual_one() {
         let text = format!("messages A B; show question; \"{task}\"; A does a; expect a is at 1");
         assert_eq!(tasks(&checked_question(&draft(&text))), [task]);
     }
-    for answer in ["Write A is lost", "Who wins? S1 does.", "Answer: S1 wins", "Mark reads a stale value"] {
+    for answer in [
+        "Write A is lost",
+        "Who wins? S1 does.",
+        "Who wins? (S1)",
+        "Answer: S1 wins",
+        "Mark reads a stale value",
+    ] {
         assert!(!is_task(answer), "{answer}");
     }
 }
@@ -152,8 +160,8 @@ fn a_task_below_the_last_inquiry_hides_every_outcome() {
 fn a_question_without_a_task_of_its_author_ends_above_a_line_that_answers_it() {
     let example = EXAMPLES.iter().find(|it| it.name == "paxos-adopts").unwrap();
     let question = checked_question(&Draft::new(&example.text()).unwrap());
-    assert_eq!(tasks(&question), ["What can P2 do next, and what can it not do?"]);
-    assert!(!question.text().contains("P2 proposes"), "{}", question.text());
+    assert_eq!(tasks(&question), ["What can fill the gap, if the next line is “P2 proposes ___”?"]);
+    assert!(!question.text().contains("P2 proposes X"), "{}", question.text());
     assert!(question.text().contains("show lanes"), "{}", question.text());
 }
 

@@ -88,7 +88,9 @@ fn check_hidden_outcomes(question: &Draft) {
     let (story, text) = (story(question), question.text());
     let sections = (1..).zip(&story.sections).skip(question.first_step());
     for (_, section) in sections.filter(|(step, _)| !question.shows_outcome(*step)) {
-        let is_allowed = |words: &str| is_task(words) || words.starts_with("From here on");
+        let is_allowed = |words: &str| {
+            is_task(words) || ["From here on", "The first boxes"].iter().any(|it| words.starts_with(it))
+        };
         assert!(section.remarks.iter().all(|remark| is_allowed(&remark.text)), "{text}");
         for event in section.events.iter().filter(|it| it.at.time >= question.steps()[0].period[0]) {
             match &event.change {
@@ -238,12 +240,12 @@ fn a_question_has_its_setup_and_no_answer_anywhere_in_its_files() {
         (
             "snapshot A B; B pays 7 to A, reaching nobody; A starts a snapshot; A receives payment; A receives marker; \
              expect A records 7 from B",
-            &["B: balance 100", "“payment 7”", "ordered_channels=true"],
+            &["B: balance 100", "“payment 7”", "ordered_channels=true", "how the servers begin"],
             &["balance 93", "recorded", "transit"],
         ),
         (
             "two-phase-commit C P1 P2; C prepares; C commits, reaching nobody; C crashes; P1 asks P2; impossible: P1 aborts",
-            &["P2: prepared.", "C: committed."],
+            &["P2: prepared.", "C: committed.", "vote yes unless"],
             &["must wait", "aborts"],
         ),
         (
@@ -289,6 +291,7 @@ fn a_refusal_names_its_line_and_quotes_no_answer() {
             "an answer to line 5",
         ),
         ("raft 3; show question; \"Donnez le chef.\"; S1 is elected; expect S1 leads", 3, "“Task:”"),
+        ("raft 3; \"Who wins? S1 is up.\"; S1 stands; who can be elected?", 2, "“Task:”"),
         ("raft 3; S1 is elected; \"Le chef\"", 3, "“Task:”"),
         ("raft 3; S1 is elected; expect S1 leads; \"Who is it?\"", 4, "move this task above"),
         ("raft 3; S1 writes A; expect A is lost", 2, "`impossible:`"),

@@ -3,10 +3,10 @@
 use std::io::Write;
 use std::path::Path;
 
-use anyhow::{Context, Error, Result, anyhow, bail};
+use anyhow::{Context, Error, Result, anyhow, bail, ensure};
 use netsplit_scenarios::document::limits;
 use netsplit_scenarios::input::text;
-use netsplit_scenarios::sequence::{Mistake, is_task, link};
+use netsplit_scenarios::sequence::{Mistake, has_task, is_task, link};
 
 use super::{check_figures, picture};
 use crate::arguments::{Kind, PictureArguments};
@@ -72,11 +72,11 @@ fn useless_option(arguments: &PictureArguments) -> Option<&'static str> {
         .or(others.into_iter().find_map(|(name, is_given)| is_given.then_some(name)))
 }
 
-/// Gives a mistake in a fence the number of its line in the document.
+/// Gives an error in a fence the number of its line in the document.
 fn placed(error: Error, source: &Path, fence: &Fence) -> Error {
     match error.downcast::<Mistake>() {
         Ok(mistake) => anyhow!("{}:{}: {}", source.display(), fence.offset + mistake.line, mistake.problem),
-        Err(other) => other,
+        Err(other) => other.context(format!("{}:{}", source.display(), fence.offset)),
     }
 }
 
@@ -88,7 +88,11 @@ fn drawn(
     err: &mut dyn Write,
 ) -> Result<(String, Image)> {
     let (svg, draft) = picture::of_figure(arguments, &fence.text, err)?;
-    fence.label.caption.take_if(|caption| draft.is_question() && !is_task(caption));
+    let hidden = fence.label.caption.take_if(|caption| draft.is_question() && !is_task(caption));
+    ensure!(
+        !hidden.is_some_and(|caption| has_task(&caption)),
+        "the caption of this fence asks something, but could also state the answer; begin it with “Task:”, or remove it"
+    );
     let fragment = link::fragment(draft.text(), None);
     let is_linked = !draft.is_question() && !arguments.no_caption && fragment.len() <= limits::FRAGMENT_BYTES;
     let page = arguments.page.as_deref().filter(|_| is_linked);

@@ -7,7 +7,7 @@ use netsplit_scenarios::sequence::{self, Draft};
 use super::{Figures, Remark};
 
 const STRAY: &str = "this looks like a sequence, but is no figure, so students would see its answers; make it a \
-                     fence in the language `netsplit`, or remove it";
+                     fence in the language `netsplit`, remove it, or reword it";
 /// The system and its settings are followed by a line of the sequence within so many lines.
 const LONGEST_HEAD: usize = 20;
 /// The number of words in `expect the cut after a1, b2, c3 is not consistent`.

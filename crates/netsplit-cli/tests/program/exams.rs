@@ -39,7 +39,7 @@ fn a_question_keeps_the_caption_of_its_fence_only_if_that_sets_a_task() {
         |caption| format!("```netsplit title=\"{caption}\""),
     ];
     for opening in openings {
-        for (caption, is_kept) in [("Answer: S1 wins", false), ("Who wins?", true)] {
+        for (caption, is_kept) in [("Answer: S1 wins", false), ("Who wins? (2 points)", true)] {
             let notes = format!("{}\nraft 3\nS1 stands\nexpect S1 leads\n```\n", opening(caption));
             let folder = folder("captions", notes.as_bytes());
             for (option, is_kept) in [("--question", is_kept), ("--solution", true)] {
@@ -47,6 +47,9 @@ fn a_question_keeps_the_caption_of_its_fence_only_if_that_sets_a_task() {
                 assert_eq!(text(&folder, "out.md").contains(caption), is_kept, "{option}: {notes}");
             }
         }
+        let notes = format!("{}\nraft 3\nwho can be elected?\n```\n", opening("Who wins? S1 does."));
+        let called = built(&folder("captions", notes.as_bytes()), "out.md", &["--question"]);
+        assert!(called.code == 2 && called.err.contains("notes.md:1: the caption"), "{called:?}");
     }
 }
 

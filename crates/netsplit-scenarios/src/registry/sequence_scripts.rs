@@ -3,6 +3,7 @@
 use netsplit_parts::{AnyPart, LazyPart, Missing, lazy};
 use netsplit_protocols::script;
 pub(crate) use netsplit_protocols::script::{NAME as PROTOCOL, error_in, place_in};
+use netsplit_words::say;
 
 use super::Texts;
 
@@ -21,6 +22,15 @@ pub(crate) static SYSTEMS: LazyPart<&[(&str, &str)]> = lazy!(
     systems in classics: &'static [(&'static str, &'static str)] =
         systems!("paxos", "two-phase-commit", "leader-follower", "lease-lock", "broadcast", "snapshot")
 );
+
+/// What a student must be told about a system, if an exam question hides its outcomes.
+pub(crate) fn premise(name: &str) -> Option<&'static str> {
+    match name {
+        "two-phase-commit" => Some(say!("participants vote yes unless a line says otherwise")),
+        "lease-lock" => Some(say!("the lease is in milliseconds")),
+        _ => None,
+    }
+}
 
 pub(crate) fn texts() -> Option<Texts> {
     super::find(script::NAME)?.texts

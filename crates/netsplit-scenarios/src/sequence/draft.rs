@@ -203,6 +203,7 @@ impl Draft {
         let mut all = if self.has_system { settings(&self.plan) } else { Vec::new() };
         if self.is_question {
             all.extend(question::unsaid_constants(&self.plan, &all));
+            all.extend(question::premise(&self.plan));
         }
         all
     }

@@ -46,7 +46,7 @@ use crate::document::Scenario;
 use crate::document::run_record::RunRecord;
 use crate::registry::{sequence_scripts, textbooks};
 pub use draft::Draft;
-pub use question::{TypedRow, is_task};
+pub use question::{TypedRow, has_task, is_task};
 pub use read::completion::{Completions, completions};
 pub(crate) use read::correction::CORRECTOR;
 pub use read::correction::needs_to_correct;

@@ -53,6 +53,12 @@ pub(super) fn sections(
     if let Some(first) = sections.first_mut() {
         let is_default = |it: &Event| it.at.time < start && is_details(it);
         first.events.retain(|it| !is_default(it) || !is_set_by_line(draft, recorded, it.node, start));
+        // They stand beside the first line, where a reader would take them for its outcome.
+        if first.events.iter().any(is_default) {
+            first
+                .remarks
+                .insert(0, TextStyle::Caption.of(say!("The first boxes show how the servers begin.")));
+        }
     }
     sections
 }

@@ -24,7 +24,8 @@ use super::transcript::Transcript;
 use super::transcript::history::TypedHistory;
 use super::transcript::messages::{Cut, Execution};
 use super::{Draft, LineResult, Mistake, Verdict};
-pub use task::is_task;
+use crate::registry::{sequence_scripts, textbooks};
+pub use task::{has_task, is_task};
 pub(super) use text::text;
 
 /// A row of typed logs, with nothing of the history that Netsplit has found for them.
@@ -117,4 +118,9 @@ pub(super) fn unsaid_constants(plan: &Plan, settings: &[String]) -> Option<Strin
     let unsaid = unsaid.filter(|(name, value)| !is_set(name) && *value != "0");
     let unsaid = Vec::from_iter(unsaid.map(|(name, value)| format!("{name}={value}")));
     (!unsaid.is_empty()).then(|| unsaid.join(", "))
+}
+
+/// What a built-in system assumes, and only its outcomes would show.
+pub(super) fn premise(plan: &Plan) -> Option<String> {
+    sequence_scripts::premise(&textbooks::script_name(&plan.text)?).map(str::to_owned)
 }

@@ -11,6 +11,8 @@ const AMBIGUOUS_VERBS: &str =
     "assign check choose complete draw fill find label list mark name show sketch state trace work write";
 const OPENERS: &str =
     "all an down each every how if in one out that the two what when where whether which who why your";
+/// What a task is worth, as in “(3 points)”.
+const CREDITS: &str = "point points pt pts mark marks punkt punkte p";
 
 /// Whether a title or a caption sets a task, so that students may see it.
 ///
@@ -18,14 +20,33 @@ const OPENERS: &str =
 pub fn is_task(prose: &str) -> bool {
     let prose = prose.trim().to_lowercase();
     let is_labelled = prose.split_once(':').is_some_and(|(label, _)| is_among(label.trim(), LABELS));
-    let sentences = prose.split(". ").flat_map(|part| part.split("? ")).flat_map(|part| part.split(": "));
-    is_labelled || prose.ends_with('?') || sentences.last().is_some_and(is_instruction)
+    is_labelled || sentences(without_credit(&prose)).last().is_some_and(asks)
 }
 
-fn is_instruction(sentence: &str) -> bool {
-    let mut words = sentence.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+/// Whether some sentence of it asks or instructs, so that it must not be left out without a word.
+pub fn has_task(prose: &str) -> bool {
+    is_task(prose) || sentences(&prose.to_lowercase()).any(asks)
+}
+
+fn without_credit(prose: &str) -> &str {
+    let Some((rest, remark)) = prose.trim_end_matches('.').rsplit_once(['(', '[']) else { return prose };
+    let unit = remark.trim_start_matches(|it: char| !it.is_alphabetic()).trim_end_matches([')', ']', '.']);
+    if is_among(unit, CREDITS) { rest.trim_end() } else { prose }
+}
+
+fn sentences(prose: &str) -> impl Iterator<Item = &str> {
+    let parts = prose.split(": ").flat_map(|part| part.split(". "));
+    parts.flat_map(|part| part.split_inclusive("? ")).map(str::trim)
+}
+
+fn asks(sentence: &str) -> bool {
+    let words = sentence.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+    // “(a)” and “2)” only number it.
+    let mut words = words.skip(usize::from(sentence.split(' ').next().is_some_and(|it| it.ends_with(')'))));
     let (verb, next) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
-    is_among(verb, VERBS) || is_among(verb, AMBIGUOUS_VERBS) && is_among(next, OPENERS)
+    sentence.ends_with('?')
+        || is_among(verb, VERBS)
+        || is_among(verb, AMBIGUOUS_VERBS) && is_among(next, OPENERS)
 }
 
 fn is_among(word: &str, list: &str) -> bool {

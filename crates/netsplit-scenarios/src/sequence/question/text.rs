@@ -6,7 +6,7 @@
 use netsplit_words::say;
 
 use super::hidden;
-use super::task::is_task;
+use super::task::{has_task, is_task};
 use crate::sequence::forms::Kind;
 use crate::sequence::line::{Line, Plan, Task};
 use crate::sequence::read::words::{self, Words};
@@ -37,9 +37,7 @@ pub(in crate::sequence) fn text(draft: &Draft) -> Result<String, Mistake> {
     let prose = prose(draft, written);
     let last_task = prose.iter().rfind(|it| it.is_given).map(|it| it.number);
     let has_own_task = last_task.is_some() || plan.lines.iter().any(|it| it.kind() == Some(Kind::Question));
-    if !has_own_task {
-        check_hidden_prose(draft, &prose)?;
-    }
+    prose.iter().filter(|it| !it.is_given).try_for_each(|it| check_hidden(draft, it, has_own_task))?;
     let end = end_of_setup(draft, last_task, has_own_task)?;
 
     let given = |(number, line)| given_part(plan, &prose, number, line, end).to_owned();
@@ -76,25 +74,25 @@ fn last_inquiry(plan: &Plan) -> Option<usize> {
     plan.lines.iter().rfind(|line| line.is_inquiry()).map(|line| line.end)
 }
 
-/// In a text without a task, refuses to leave out prose that is probably meant as one.
-fn check_hidden_prose(draft: &Draft, prose: &[Prose<'_>]) -> Result<(), Mistake> {
-    let plan = draft.plan();
-    for Prose { number, text, .. } in prose {
-        let is_title = *number <= plan.system_end;
-        let is_sentence = text.ends_with(['.', '!']) || text.contains('?');
-        let problem = if is_task(text) {
-            say!("a question leaves out the captions below an answer; move this task above that line")
-        } else if last_inquiry(plan).is_none() || is_title && is_sentence && draft.show().is_question {
-            say!(
-                "a question leaves this line out, because it could state the answer; if it is the task, begin it with \
-                 “Task:”, and otherwise put `#` before it"
-            )
-        } else {
-            continue;
-        };
-        return Err(Mistake::new(*number, problem.to_owned()));
-    }
-    Ok(())
+/// Refuses to leave out prose that is probably meant as a task.
+fn check_hidden(draft: &Draft, prose: &Prose<'_>, has_own_task: bool) -> Result<(), Mistake> {
+    let (plan, &Prose { number, text, .. }) = (draft.plan(), prose);
+    let is_of_answer = inquiry_at(plan, number).is_some();
+    // A heading has no full stop, so this may be an instruction in a language that is not known here.
+    let is_doubtful_title =
+        number <= plan.system_end && draft.show().is_question && text.ends_with(['.', '!']);
+    let is_only_candidate = !has_own_task && (is_doubtful_title || last_inquiry(plan).is_none());
+    let problem = if is_of_answer && has_task(text) && !has_own_task {
+        say!("a question leaves out the captions below an answer; move this task above that line")
+    } else if is_only_candidate || has_task(text) && !is_of_answer {
+        say!(
+            "a question leaves this line out, because it could state the answer; if it is the task, begin it with \
+             “Task:”, and otherwise put `#` before it"
+        )
+    } else {
+        return Ok(());
+    };
+    Err(Mistake::new(number, problem.to_owned()))
 }
 
 /// The number of the last line that students get. What follows belongs to the solution.

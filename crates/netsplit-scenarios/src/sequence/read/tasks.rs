@@ -22,10 +22,15 @@ impl Reader {
 
     /// It does not quote the line, because a line that is asked about in this way is always impossible.
     fn task_of_attempt(&self, form: &Form, arguments: &Arguments) -> String {
+        let server = self.glossary.names.node(arguments.server);
         if form.clauses == Clauses::Voters {
             say!("Who can be elected now?").to_owned()
+        } else if form.own.is_some() && form.parts.iter().any(|part| part.is_value()) {
+            say!(
+                "What can fill the gap, if the next line is “{line}”?",
+                line = with_gaps(form, arguments, &server)
+            )
         } else if form.parts.contains(&Part::Subject) {
-            let server = self.glossary.names.node(arguments.server);
             say!("What can {server} do next, and what can it not do?", server)
         } else {
             say!("What can happen next, and what cannot?").to_owned()
@@ -56,17 +61,22 @@ impl Reader {
 
 /// Nothing says what a script's own expectation means, so the task is its line with gaps for the values.
 fn task_of_script(form: &Form, arguments: &Arguments) -> String {
-    let mut words = arguments.words.iter().map(String::as_str);
-    let blank = |part: &Part| match part {
-        Part::Is => "is",
-        _ => words.next().filter(|_| *part == Part::OwnServer).unwrap_or(GAP),
-    };
-    let blanks = Vec::from_iter(form.parts.iter().filter(|part| part.is_blank()).map(blank));
-    let line = form.written(&blanks);
+    let line = with_gaps(form, arguments, "");
     let claim = line.trim_start_matches("expect ");
-    if blanks.contains(&GAP) {
+    if form.parts.iter().any(|part| part.is_value()) {
         say!("What fills the gap in “{claim}”?", claim)
     } else {
         say!("Is “{claim}” true or false?", claim)
     }
+}
+
+/// A line that a script defines, affirmed and without its values.
+fn with_gaps(form: &Form, arguments: &Arguments, subject: &str) -> String {
+    let mut words = arguments.words.iter().map(String::as_str);
+    let blank = |part: &Part| match part {
+        Part::Subject => subject,
+        Part::Is => "is",
+        _ => words.next().filter(|_| *part == Part::OwnServer).unwrap_or(GAP),
+    };
+    form.written(&Vec::from_iter(form.parts.iter().filter(|part| part.is_blank()).map(blank)))
 }
