@@ -48,8 +48,11 @@ pub(crate) fn write_remarks(
             writeln!(out, "In these verdicts, {client} is the client of {own}.")?;
         }
     }
-    if let Some(open) = numbers(&|row| matches!(row.returned, None | Some((_, Outcome::Info)))) {
+    if let Some(open) = numbers(&|row| row.returned.is_none()) {
         writeln!(out, "! Unanswered: {open}")?;
+    }
+    if let Some(ended) = numbers(&|row| matches!(row.returned, Some((_, Outcome::Info)))) {
+        writeln!(out, "! Timed out: {ended}")?;
     }
     match lines.iter().find(|line| line.verdict.ends_playing()) {
         Some(last) => writeln!(out, "! The sequence ends at line {}", last.number),

@@ -19,7 +19,13 @@ fn each_command_has_its_exit_code_and_the_authors_words() {
         (STALE, "run", 1, "stock=full"),
         (STALE, "run", 1, "c2 is the client of lines 2 and 4."),
         (ENDS_EARLY, "run", 3, "! The sequence ends at line 5"),
-        ("cp 2; cut S1 | S2; Al writes A at S1; Al reads at S2", "run", 0, "! Unanswered: lines 3 and 4"),
+        ("cp 2; cut S1 | S2; Al writes A at S1; Bo reads at S2", "run", 0, "! Unanswered: lines 3 and 4"),
+        (
+            "quorums 3; cut S1 | S2, S3; Al writes A at S1; wait 5s",
+            "run",
+            0,
+            "… 1 request timed out\n! Timed out: line 3\n",
+        ),
         (
             "raft; A: 1 1; B:; C:; A is elected; A writes X, reaching nobody",
             "run",

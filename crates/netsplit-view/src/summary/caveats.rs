@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::registry::judge;
-use netsplit_sim::history::{OpRow, Outcome};
+use netsplit_sim::history::Outcome;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
@@ -60,14 +60,28 @@ fn caveat(name: &'static str, title: &str, detail: &str) -> Finding {
 }
 
 /// A sequence has no verdict on availability, so nothing else would say that a store is correct only by not answering.
-fn unanswered(run: &dyn Run) -> Option<Finding> {
-    let moments = &run.extension().sequence.as_ref()?.moments;
+fn unanswered(run: &dyn Run) -> Vec<Finding> {
+    let mut moments = run.extension().sequence.iter().flat_map(|sequence| &sequence.moments);
     // The request of a line that is still playing may yet be answered.
-    let played = moments.iter().rfind(|moment| moment.at <= run.now())?.at;
-    let is_open = |row: &&OpRow| matches!(row.returned_by(run.step()), None | Some((_, Outcome::Info)));
-    let count = results::reported(run).filter(|row| row.invoked.time < played).filter(is_open).count();
-    let title = say!("{count, plural, one {# request has} other {# requests have}} no answer", count);
-    (count > 0).then(|| Finding::new("unanswered", Status::Pending, &title, ""))
+    let Some(played) = moments.rfind(|moment| moment.at <= run.now()) else { return Vec::new() };
+    let (mut open, mut timed_out) = (0_usize, 0_usize);
+    for row in results::reported(run).filter(|row| row.invoked.time < played.at) {
+        match row.returned_by(run.step()) {
+            None => open += 1,
+            Some((_, Outcome::Info)) => timed_out += 1,
+            Some(_) => {}
+        }
+    }
+    let open = (open > 0).then(|| {
+        let title =
+            say!("{count, plural, one {# request has} other {# requests have}} no answer", count = open);
+        Finding::new("unanswered", Status::Pending, &title, "")
+    });
+    let timed_out = (timed_out > 0).then(|| {
+        let title = say!("{count, plural, one {# request} other {# requests}} timed out", count = timed_out);
+        Finding::new("timed-out", Status::Pending, &title, "")
+    });
+    open.into_iter().chain(timed_out).collect()
 }
 
 /// The operations that clients have asked for and the protocol does not have.
