@@ -40,9 +40,9 @@ fn the_diagram_has_the_timestamps_only_if_a_line_sets_a_clock() {
     for system in ["quorums 3", "ap 3"] {
         let skewed =
             labels(format!("{system}; S2's clock is 5s behind; S1 writes old; cut S1 | S2; S2 writes new"));
-        assert!(skewed.iter().any(|it| it == "old (t = 0.009 s)"), "{skewed:?}");
-        assert!(skewed.iter().any(|it| it.starts_with("new (t = −4.9")), "{skewed:?}");
-        assert!(!labels(format!("{system}; S1 writes old; S2 writes new")).concat().contains("t ="));
+        assert!(skewed.iter().any(|it| it == "old, t=0.009s"), "{skewed:?}");
+        assert!(skewed.iter().any(|it| it.starts_with("new, t=−4.9")), "{skewed:?}");
+        assert!(!labels(format!("{system}; S1 writes old; S2 writes new")).concat().contains("t="));
     }
 }
 

@@ -10,14 +10,14 @@ use netsplit_sim::event::{Arrival, EventKind, Sent};
 use netsplit_sim::history::Value;
 use netsplit_sim::id::{MessageId, NodeId, Step};
 use netsplit_sim::run::{Run, Status};
-use netsplit_view::diagram::area::Area;
 use netsplit_view::diagram::layout::{PlacedBox, Span, SpanKind};
-use netsplit_view::diagram::story::Aspect;
+use netsplit_view::diagram::story::{Aspect, Change};
 use netsplit_view::diagram::{Diagram, Story};
-use netsplit_view::geometry::{Point, inside, intersection};
+use netsplit_view::geometry::{Point, intersection};
 use netsplit_view::sequence::anomalies;
 use rayon::prelude::{IntoParallelIterator, ParallelIterator};
 
+use super::legibility::{self, PHONE};
 use super::random::{SYSTEMS, grown};
 use super::{finished, systems};
 
@@ -47,6 +47,7 @@ struct Case {
     trace: Trace,
     story: Story,
     diagram: Diagram,
+    width: f64,
 }
 
 impl Case {
@@ -54,7 +55,7 @@ impl Case {
         let draft = Draft::new(text).unwrap();
         let run = finished(&draft.played().record);
         let story = Story::of(&draft, &anomalies::find(&draft, &*run)).unwrap();
-        Self { trace: Trace::of(&*run), diagram: Diagram::of(&story, width), draft, run, story }
+        Self { trace: Trace::of(&*run), diagram: Diagram::of(&story, width), width, draft, run, story }
     }
 
     fn check(&self) {
@@ -64,7 +65,8 @@ impl Case {
         self.requests_are_in_order();
         self.arrows_have_labels();
         notation::with(self.run.names(), || self.boxes_are_states());
-        self.nothing_overlaps();
+        self.is_legible();
+        self.only_messages_in_transit_cross_the_cut();
     }
 
     fn x(&self, node: NodeId) -> f64 {
@@ -174,10 +176,16 @@ impl Case {
 
     fn arrows_have_labels(&self) {
         for message in &self.story.messages {
-            let labels =
-                Vec::from_iter(self.diagram.texts.iter().filter(|it| it.group == Some(message.group)));
-            let is_right = matches!(&labels[..], [only] if only.words.text == message.label && !message.label.is_empty());
-            assert!(is_right, "{message:?} has {labels:?}\n{}", self.draft.text());
+            // A label at the tail of a fan also serves its late messages.
+            let tail = self.diagram.arrows[message.group].from;
+            let fan = self.story.messages.iter().zip(&self.diagram.arrows).filter(|(_, it)| it.from == tail);
+            let letters = |text: &str| String::from_iter(text.split_whitespace());
+            let drawn = |group| {
+                let lines = self.diagram.texts.iter().filter(|it| it.group == Some(group));
+                String::from_iter(lines.map(|line| letters(&line.words.text)))
+            };
+            let is_drawn = fan.map(|(it, _)| drawn(it.group)).any(|it| it == letters(&message.label));
+            assert!(is_drawn && !message.label.is_empty(), "{message:?}\n{}", self.draft.text());
             let first = self.story.messages[message.group].id.link;
             assert!(first.from == message.id.link.from || first.to == message.id.link.to);
         }
@@ -203,21 +211,27 @@ impl Case {
         }
     }
 
-    fn nothing_overlaps(&self) {
-        let cells =
-            self.diagram.boxes.iter().flat_map(|it| &it.cells).map(|(cell, area)| (&cell.label, area));
-        let words = cells.chain(self.diagram.texts.iter().map(|text| (&text.words.text, &text.area)));
-        let words = Vec::from_iter(words.map(|(text, area)| (text, area.centre.y, corners(area))));
-        let is_inside = |at: &Point| {
-            (0.0..=self.diagram.width).contains(&at.x) && (0.0..=self.diagram.height).contains(&at.y)
-        };
-        for (place, (text, y, own)) in words.iter().enumerate() {
-            assert!(own.iter().all(is_inside), "“{text}” leaves the picture\n{}", self.draft.text());
-            for (other, _, theirs) in words[..place].iter().filter(|(_, other, _)| (other - y).abs() < 100.0)
-            {
-                assert!(!overlap(own, theirs), "“{text}” overlaps “{other}” at {y}\n{}", self.draft.text());
-            }
+    /// A message also crosses the cut if it has overtaken a marker, which makes the cut inconsistent.
+    fn only_messages_in_transit_cross_the_cut(&self) {
+        let events = self.story.sections.iter().flat_map(|section| &section.events);
+        let records = events.filter(|event| event.change == Change::Records);
+        let records = BTreeMap::from_iter(records.map(|event| (event.node, event.at.step)));
+        let is_past = |node, step| records.get(&node).is_none_or(|record| step < *record);
+        for arrow in &self.diagram.arrows {
+            let is_sent = is_past(arrow.id.link.from, self.trace.sent[&arrow.id].0);
+            let is_received =
+                self.trace.arrived.get(&arrow.id).is_some_and(|at| is_past(arrow.id.link.to, *at));
+            let crosses = |[from, to]: [Point; 2]| {
+                self.diagram.cut.iter().any(|[one, other]| intersection(from, to, *one, *other).is_some())
+            };
+            let is_right = is_sent != is_received || !arrow.parts().any(crosses);
+            assert!(is_right, "{arrow:?} crosses the cut\n{}", self.draft.text());
         }
+    }
+
+    fn is_legible(&self) {
+        let faults = legibility::faults(&self.diagram, self.width);
+        assert!(faults.is_empty(), "at {} px: {faults:#?}\n{}", self.width, self.draft.text());
     }
 }
 
@@ -275,42 +289,21 @@ fn is_state(run: &dyn Run, placed: &PlacedBox) -> bool {
     }
 }
 
-/// A little inside the area, because neighbours may touch.
-fn corners(area: &Area) -> [Point; 4] {
-    let along = area.direction * (area.width / 2.0 - 0.1);
-    let across = Point::new(-area.direction.y, area.direction.x) * (area.height / 2.0 - 0.1);
-    [
-        area.centre - along - across,
-        area.centre + along - across,
-        area.centre + along + across,
-        area.centre - along + across,
-    ]
-}
-
-fn overlap(one: &[Point; 4], other: &[Point; 4]) -> bool {
-    let cross =
-        |i: usize, j: usize| intersection(one[i], one[(i + 1) % 4], other[j], other[(j + 1) % 4]).is_some();
-    let middle = |corners: &[Point; 4]| corners[0].towards(corners[2], 0.5);
-    inside(one, middle(other)) || inside(other, middle(one)) || (0..16).any(|pair| cross(pair / 4, pair % 4))
-}
-
 #[test]
 fn the_diagram_of_a_random_sequence_is_true_and_legible() {
     let counts = (0..few(1_000)).into_par_iter().map(|seed| {
         let (text, _) = grown(SYSTEMS[seed as usize % SYSTEMS.len()].0, seed, 30);
-        let case = Case::new(&text, if seed % 2 == 0 { 680.0 } else { 375.0 });
+        let case = Case::new(&text, if seed % 2 == 0 { 680.0 } else { PHONE });
         case.check();
-        let labels = case.diagram.texts.iter().filter(|text| text.group.is_some()).count();
-        [case.diagram.arrows.len(), case.diagram.boxes.len(), labels, case.diagram.leaders.len()]
+        let bent = case.diagram.arrows.iter().filter(|arrow| arrow.bends.is_some()).count();
+        [case.diagram.arrows.len(), case.diagram.boxes.len(), bent, case.diagram.leaders.len()]
     });
-    let [arrows, boxes, labels, displaced] =
+    let [arrows, boxes, bent, displaced] =
         counts.reduce(|| [0; 4], |sum, own| std::array::from_fn(|place| sum[place] + own[place]));
-    println!(
-        "{} sequences: {arrows} arrows, {boxes} boxes, {labels} labels, {displaced} not beside their arrow",
-        few(1_000)
-    );
+    println!("{} sequences: {arrows} arrows, {bent} of them bent, and {boxes} boxes", few(1_000));
     assert!(arrows as u64 > 20 * few(1_000) && boxes as u64 > 4 * few(1_000), "the sequences are too short");
-    assert!(100 * displaced <= labels, "{displaced} of {labels} labels are not beside their arrow");
+    assert!(10 * bent <= arrows, "{bent} of {arrows} arrows are bent");
+    assert_eq!(displaced, 0, "labels are not beside their arrows");
 }
 
 #[test]
@@ -320,11 +313,37 @@ fn the_diagram_of_a_script_is_true_and_legible() {
             systems::grown(systems::SYSTEMS[seed as usize % systems::SYSTEMS.len()], seed, 20, |offer| {
                 offer.is_usual
             });
-        let case = Case::new(draft.text(), if seed % 3 == 0 { 375.0 } else { 680.0 });
+        let case = Case::new(draft.text(), if seed % 3 == 0 { PHONE } else { 680.0 });
         case.check();
         case.diagram.arrows.len() as u64
     });
     assert!(arrows.sum::<u64>() > 10 * few(1_000), "the sequences are too short");
+}
+
+#[test]
+fn a_payment_that_is_not_in_transit_does_not_cross_the_cut() {
+    for lines in [
+        "A pays 5 to B, reaching nobody; A starts a snapshot, reaching nobody; B receives payment; B receives marker; C receives marker from A",
+        "A pays 5 to C, reaching nobody; B starts a snapshot, reaching nobody; C receives payment; A receives marker; C receives marker from B",
+        "B starts a snapshot, reaching nobody; A pays 5 to C; A receives marker; C receives marker from B",
+        "A starts a snapshot, reaching C; C pays 5 to A; B receives marker from A",
+    ] {
+        let text = format!("snapshot A B C; {lines}").replace("; ", "\n");
+        for width in [PHONE, 680.0] {
+            let case = Case::new(&text, width);
+            assert!(case.draft.steps().iter().all(|line| line.sign() == '✓'), "{:?}", case.draft.steps());
+            assert_eq!(case.story.description().matches("the cut passes here").count(), 3, "{text}");
+            case.check();
+            // The cut is broken only where an arrow ends in flight, and never around the payment.
+            let payment = case.story.messages.iter().position(|it| it.label.starts_with("payment")).unwrap();
+            let breaks = case.diagram.cut.windows(2).filter(|two| two[0][1] != two[1][0]);
+            for ends in breaks.map(|two| [two[0][1], two[1][0]]) {
+                let passes = |[from, to]: [Point; 2]| intersection(from, to, ends[0], ends[1]).is_some();
+                assert!(!case.diagram.arrows[payment].parts().any(passes), "{text}");
+            }
+        }
+        Case::new(&format!("{text}\nshow lanes A B C"), PHONE).check();
+    }
 }
 
 #[test]
@@ -339,8 +358,10 @@ fn names_values_and_captions_of_any_script_and_length_find_room() {
              {client} reads at C\n{server} crashes"
         );
         for width in [200.0, 375.0, 680.0] {
-            let case = Case::new(&text, width);
+            let mut case = Case::new(&text, width);
             assert_eq!(case.draft.mistake(), None);
+            // Names are never broken, so these may need more room than there is.
+            case.width = case.diagram.width;
             case.check();
             let drawn = String::from_iter(case.diagram.texts.iter().map(|text| text.words.text.as_str()));
             assert_eq!(drawn.matches('長').count(), 300);

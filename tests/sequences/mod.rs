@@ -7,6 +7,7 @@ mod corrections;
 mod diagrams;
 mod drafts;
 mod language;
+mod legibility;
 mod lines;
 mod log_model;
 mod meanings;

@@ -26,6 +26,11 @@ impl Area {
         Self { centre: from.towards(to, 0.5), width: length, height: 1.0, direction }
     }
 
+    /// A line with the room that it needs to be seen apart from a box.
+    pub(crate) fn of_arrow(from: Point, to: Point) -> Self {
+        Self { height: 2.0, ..Self::of_line(from, to) }
+    }
+
     /// The unit vector that points up from it.
     pub(crate) fn normal(&self) -> Point {
         Point::new(self.direction.y, -self.direction.x)

@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use super::area::Area;
+use super::fitted::LEADING;
 use super::layout::{Arrow, Diagram, FONT_SIZE, HEAD_HEIGHT, SUBSCRIPT_DROP, Span, SpanKind, Text};
 use super::story::{Aspect, Cell, Ending, Fate, TextStyle};
 use crate::geometry::Point;
@@ -18,9 +19,10 @@ const BAR: f64 = 3.0;
 
 /// The names, in a row of the [height of the head](HEAD_HEIGHT).
 pub fn head(diagram: &Diagram) -> Vec<Content> {
+    let scale = diagram.scale_of_names();
     let name = |lane: &super::layout::PlacedLane| {
         let at = Point::new(lane.x, HEAD_HEIGHT / 2.0 + 1.0);
-        words(&lane.name, TextStyle::Strong, at, "middle").into()
+        set_words(&lane.name, TextStyle::Strong, at, "middle", scale, None).into()
     };
     diagram.lanes.iter().map(name).collect()
 }
@@ -105,9 +107,10 @@ fn lasting(&Span { kind, x, top, bottom }: &Span) -> [Content; 2] {
 }
 
 fn arrow(arrow: &Arrow) -> [Content; 2] {
-    let along = (arrow.to - arrow.from) * (1.0 / arrow.from.distance(arrow.to).max(1.0));
+    let [first, last] = arrow.bends.unwrap_or([arrow.to, arrow.from]);
+    let along = direction(last, arrow.to);
     let margin = |is_client| if is_client { BAR } else { 0.5 };
-    let start = arrow.from + along * margin(arrow.id.link.from.is_client());
+    let start = arrow.from + direction(arrow.from, first) * margin(arrow.id.link.from.is_client());
     if arrow.fate.is_lost() && arrow.fate != Fate::InFlight {
         return [
             line("diagram-arrow is-lost", path(&[start, arrow.to], false)),
@@ -120,7 +123,29 @@ fn arrow(arrow: &Arrow) -> [Content; 2] {
         Fate::InFlight => ("diagram-arrow is-lost", "diagram-head is-open"),
         _ => ("diagram-arrow", "diagram-head"),
     };
-    [line(shaft, path(&[start, base], false)), line(head, path(&[tip, base + side, base - side], true))]
+    let course = match arrow.bends {
+        Some([first, second]) => rounded([start, first, second, base]),
+        None => path(&[start, base], false),
+    };
+    [line(shaft, course), line(head, path(&[tip, base + side, base - side], true))]
+}
+
+fn direction(from: Point, to: Point) -> Point {
+    (to - from) * (1.0 / from.distance(to).max(1.0))
+}
+
+/// A line with two round corners, which show that it goes on where it meets another.
+fn rounded(corners: [Point; 4]) -> String {
+    const RADIUS: f64 = 9.0;
+    let radius = RADIUS.min(corners[1].distance(corners[2]) / 2.0);
+    let point = |at: Point| [num(at.x), num(at.y)].join(" ");
+    let mut data = path(&corners[..1], false);
+    for three in corners.windows(3) {
+        let [before, after] =
+            [three[0], three[2]].map(|end| point(three[1] + direction(three[1], end) * radius));
+        data.extend(["L", &before, "Q", &point(three[1]), " ", &after]);
+    }
+    data + "L" + point(corners[3]).as_str()
 }
 
 /// The transformation that turns an area's content about its centre, unless it is upright.
@@ -151,21 +176,23 @@ fn ground(area: &Area) -> Content {
 }
 
 fn words(words: &str, style: TextStyle, at: Point, anchor: &'static str) -> Box<Element> {
-    turned_words(words, style, at, anchor, None)
+    set_words(words, style, at, anchor, 1.0, None)
 }
 
-fn turned_words(
+fn set_words(
     words: &str,
     style: TextStyle,
     at: Point,
     anchor: &'static str,
+    scale: f64,
     turn: Option<String>,
 ) -> Box<Element> {
     element!(
         "text",
         "class" = style.class(),
         "x" = at.x,
-        "y" = at.y + BASELINE,
+        "y" = at.y + BASELINE * scale,
+        "font-size" = (scale < 0.99).then_some(FONT_SIZE * scale),
         "text-anchor" = anchor,
         "transform" = turn
     )
@@ -174,25 +201,37 @@ fn turned_words(
 
 fn text(Text { words, area, is_flush_left, .. }: &Text) -> Content {
     let (shift, anchor) = if *is_flush_left { (area.width / 2.0, "start") } else { (0.0, "middle") };
-    turned_words(&words.text, words.style, area.centre - Point::new(shift, 0.0), anchor, turn(area)).into()
+    let scale = (area.width / words.style.width(&words.text)).min(1.0);
+    set_words(&words.text, words.style, area.centre - Point::new(shift, 0.0), anchor, scale, turn(area))
+        .into()
 }
 
-/// A subscript is a text of its own, because viewers disagree on how to centre a `tspan`.
-fn cell(cell: &Cell, area: &Area, is_struck: bool) -> Content {
-    let class = [Some("diagram-cell"), cell.colour, cell.is_open.then_some("is-open")];
-    let joint = area.centre + Point::new(cell.width() / 2.0 - cell.subscript_width() - 3.0, -1.0);
-    let (at, anchor) = if cell.subscript.is_some() { (joint, "end") } else { (area.centre, "middle") };
-    let subscript = |epoch: u64| {
-        let y = joint.y + BASELINE + SUBSCRIPT_DROP;
-        element!("text", "class" = "diagram-subscript", "x" = joint.x + 1.5, "y" = y).words(epoch.to_string())
-    };
-    let half = Point::new(area.width / 2.0 + 2.0, -area.height / 2.0);
-    let strike = is_struck.then(|| path(&[area.centre - half, area.centre + half], false));
-    let parts = vec![
-        frame(area, None, Some(3.0)),
-        line("diagram-strike", strike.unwrap_or_default()),
-        words(&cell.label, TextStyle::Strong, at, anchor).into(),
-        cell.subscript.map(subscript).into(),
+/// A subscript is a text of its own, because viewers disagree on how to centre a `tspan`. A discarded value has its
+/// cross on a corner, where it hides no letter.
+fn cell(cell: &Cell, area: &Area, is_discarded: bool) -> Content {
+    let class = [
+        Some("diagram-cell"),
+        cell.colour,
+        cell.is_open.then_some("is-open"),
+        is_discarded.then_some("is-discarded"),
     ];
+    let fitted = cell.fitted(area.width, area.width);
+    let corner = area.centre + Point::new(area.width / 2.0 - 1.0, -area.height / 2.0);
+    let mut parts = vec![frame(area, None, Some(3.0))];
+    parts.extend(is_discarded.then(|| line("diagram-strike", cross(corner, 2.8))));
+    let mut centre = area.centre - Point::new(0.0, fitted.extra_height() / 2.0);
+    for (words, number) in fitted.lines.iter().zip(1..) {
+        let subscript = cell.subscript.filter(|_| number == fitted.lines.len());
+        let width = cell.width_around(fitted.scale * TextStyle::Strong.width(words));
+        let joint = centre + Point::new(width / 2.0 - cell.subscript_width() - 3.0, -1.0);
+        let (at, anchor) = if subscript.is_some() { (joint, "end") } else { (centre, "middle") };
+        parts.push(set_words(words, TextStyle::Strong, at, anchor, fitted.scale, None).into());
+        parts.extend(subscript.map(|epoch| {
+            let y = joint.y + BASELINE + SUBSCRIPT_DROP;
+            let text = element!("text", "class" = "diagram-subscript", "x" = joint.x + 1.5, "y" = y);
+            text.words(epoch.to_string()).into()
+        }));
+        centre.y += LEADING;
+    }
     element!("g", "class" = class).with(parts).into()
 }

@@ -1,6 +1,7 @@
 //! Finds a place for each label, once everything else is drawn.
 //!
 //! A label never covers a box or other words. Among the places beside its arrows, it takes the one that hides least.
+//! If a line would run through it even there, its caller can make more room.
 
 use super::area::{Area, Areas};
 use super::layout::{Arrow, Diagram, FONT_SIZE, LINE_HEIGHT, SpanKind, Text};
@@ -10,13 +11,15 @@ use crate::geometry::Point;
 const HEIGHT: f64 = FONT_SIZE + 0.5;
 /// The distance between the middle of a label and its arrow.
 const OFFSET: f64 = HEIGHT / 2.0 + 1.2;
+/// The length of an arrow's head.
+const HEAD: f64 = 11.0;
 /// Only so many arrows of a fan, and so many gaps along each, are tried.
 const MOST_TRIED: usize = 5;
 
 /// What a place costs for each thing that it touches, and for being less obvious.
 mod cost {
-    pub(crate) const ARROW: f64 = 10.0;
-    pub(crate) const CROSS: f64 = 2.5;
+    /// More than all the others together.
+    pub(crate) const LINE: f64 = 100.0;
     pub(crate) const LOST: f64 = 4.0;
     pub(crate) const BELOW: f64 = 3.0;
     pub(crate) const WALL: f64 = 8.0;
@@ -27,8 +30,8 @@ mod cost {
 
 struct Obstacles {
     words: Areas,
-    arrows: Areas,
-    crosses: Areas,
+    /// What no label may hide: arrows, bars and a snapshot's cut.
+    lines: Areas,
     walls: Areas,
     lanes: Vec<f64>,
     /// The left and the right edge of the room for labels.
@@ -36,13 +39,23 @@ struct Obstacles {
 }
 
 /// Adds the labels, given each arrow's [group](super::story::Message::group) and words. `taken` has all boxes and other
-/// words, and `left` is where the room of the lanes begins.
-pub(crate) fn place(diagram: &mut Diagram, labels: &[(usize, &str)], taken: Areas, left: f64) {
+/// words, and `left` is where the room of the lanes begins. Returns the groups whose labels have found no clear place
+/// beside their arrows.
+pub(crate) fn place(diagram: &mut Diagram, labels: &[(usize, &str)], taken: Areas, left: f64) -> Vec<usize> {
+    let mut crowded = Vec::new();
     let mut obstacles = Obstacles::new(diagram, taken, left);
     let mut groups = vec![Vec::new(); labels.len()];
     for ((group, _), arrow) in labels.iter().zip(&diagram.arrows).filter(|((_, label), _)| !label.is_empty())
     {
-        groups[*group].push(*arrow);
+        // The label of a bent arrow stands on its longer slope.
+        let slopes = arrow.bends.map(|[first, second]| [[arrow.from, first], [second, arrow.to]]);
+        let slope = slopes.into_iter().flatten().max_by_key(|[from, to]| (to.x - from.x).abs() as u32);
+        groups[*group].push(slope.map_or(*arrow, |[from, to]| Arrow {
+            from,
+            to,
+            fate: Fate::Arrives,
+            ..*arrow
+        }));
     }
     for (group, arrows) in groups.iter_mut().enumerate().filter(|(_, arrows)| !arrows.is_empty()) {
         // The longest arrow of a fan is its upper edge. Of answers, the first has decided.
@@ -52,7 +65,9 @@ pub(crate) fn place(diagram: &mut Diagram, labels: &[(usize, &str)], taken: Area
         let words = TextStyle::Label.of(labels[group].1);
         let width = words.style.width(&words.text);
         let top = diagram.bands.get(arrows[0].section).map_or(0.0, |[top, _]| *top);
-        let area = obstacles.best(arrows, width, diagram, top).unwrap_or_else(|| {
+        let best = obstacles.best(arrows, width, diagram, top);
+        crowded.extend(best.is_none_or(|(cost, _)| cost >= cost::LINE).then_some(group));
+        let area = best.map(|(_, area)| area).unwrap_or_else(|| {
             let middle = arrows[0].from.towards(arrows[0].to, 0.5);
             let area = obstacles.nearest_free(middle, width);
             diagram.leaders.push([middle, area.centre]);
@@ -62,29 +77,36 @@ pub(crate) fn place(diagram: &mut Diagram, labels: &[(usize, &str)], taken: Area
         obstacles.words.add(area);
         diagram.texts.push(Text { words, area, is_flush_left: false, group: Some(group) });
     }
+    crowded
 }
 
 impl Obstacles {
     fn new(diagram: &Diagram, words: Areas, left: f64) -> Self {
-        let (mut arrows, mut crosses, mut walls) = <(Areas, Areas, Areas)>::default();
-        for arrow in &diagram.arrows {
-            arrows.add(Area::of_line(arrow.from, arrow.to));
-            if arrow.fate.is_lost() {
-                crosses.add(Area::upright(arrow.to, 7.0, 7.0));
+        let (mut lines, mut walls) = <(Areas, Areas)>::default();
+        diagram.arrows.iter().flat_map(Arrow::areas).for_each(|area| lines.add(area));
+        for [from, to] in diagram.arrows.iter().filter_map(|arrow| arrow.parts().last()) {
+            let base = to.towards(from, HEAD / from.distance(to).max(HEAD));
+            lines.add(Area { height: 4.0, ..Area::of_line(base, to) });
+        }
+        // A round corner leaves the straight parts.
+        let corners = diagram.arrows.iter().filter_map(|arrow| arrow.bends).flatten();
+        corners.for_each(|corner| lines.add(Area::upright(corner, 8.0, 8.0)));
+        diagram.cut.iter().for_each(|[from, to]| lines.add(Area::of_arrow(*from, *to)));
+        for span in &diagram.spans {
+            let centre = Point::new(span.x, span.top.midpoint(span.bottom));
+            let area = Area::upright(centre, 6.0, span.bottom - span.top);
+            match span.kind {
+                SpanKind::Request(_) | SpanKind::Bar => lines.add(area),
+                SpanKind::Wall(_) | SpanKind::Fence(_) => walls.add(area),
+                SpanKind::Crashed | SpanKind::Paused => {}
             }
         }
-        diagram.cut.iter().for_each(|[from, to]| walls.add(Area::of_line(*from, *to)));
-        for span in diagram.spans.iter().filter(|it| !matches!(it.kind, SpanKind::Crashed | SpanKind::Paused))
-        {
-            let centre = Point::new(span.x, span.top.midpoint(span.bottom));
-            walls.add(Area::upright(centre, 6.0, span.bottom - span.top));
-        }
         let lanes = diagram.lanes.iter().map(|lane| lane.x).collect();
-        Self { words, arrows, crosses, walls, lanes, edges: [left, diagram.width] }
+        Self { words, lines, walls, lanes, edges: [left, diagram.width] }
     }
 
-    /// The cheapest free place beside one of these arrows, below the top of their section.
-    fn best(&self, arrows: &[Arrow], width: f64, diagram: &Diagram, top: f64) -> Option<Area> {
+    /// The cheapest free place beside one of these arrows, below the top of their section, with its cost.
+    fn best(&self, arrows: &[Arrow], width: f64, diagram: &Diagram, top: f64) -> Option<(f64, Area)> {
         let mut best: Option<(f64, Area)> = None;
         // If a fan arrives only on one side, its label belongs there.
         let is_rightward = |arrow: &Arrow| arrow.to.x > arrow.from.x;
@@ -103,7 +125,7 @@ impl Obstacles {
                 }
             }
         }
-        best.map(|(_, area)| area)
+        best
     }
 
     fn is_free(&self, area: &Area) -> bool {
@@ -114,7 +136,7 @@ impl Obstacles {
     fn cost(&self, area: &Area) -> f64 {
         let [first, last] = area.bounds();
         let lanes = self.lanes.iter().filter(|x| (first.x + 2.0..last.x - 2.0).contains(*x)).count();
-        let touched = [(&self.arrows, cost::ARROW), (&self.crosses, cost::CROSS), (&self.walls, cost::WALL)];
+        let touched = [(&self.lines, cost::LINE), (&self.walls, cost::WALL)];
         let others = touched.map(|(areas, cost)| cost * areas.overlapping(area).count() as f64);
         cost::LANE * lanes as f64 + others.iter().sum::<f64>()
     }

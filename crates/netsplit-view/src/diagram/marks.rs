@@ -3,14 +3,11 @@
 
 use netsplit_sim::describe::state_facts::LaneMarks;
 
-use super::layout::{Diagram, Span, SpanKind};
+use super::layout::{Span, SpanKind};
 use super::story::{Aspect, Cell, Change};
-use crate::geometry::Point;
 
 /// So many discarded writes are named. One more fits in the place of the cell that stands for the others.
 const MOST_DISCARDED: usize = 5;
-/// How far a cut goes on beyond its outer lanes.
-const OVERHANG: f64 = 20.0;
 
 /// The changes that come before the boxes of a step, and those that come after them.
 pub(crate) fn changes(before: &LaneMarks, now: &LaneMarks) -> [Vec<Change>; 2] {
@@ -45,21 +42,4 @@ impl Marked {
     pub(crate) fn end_bar(&mut self, x: f64, bottom: f64) -> Option<Span> {
         self.bar.take().map(|top| Span { kind: SpanKind::Bar, x, top, bottom })
     }
-}
-
-/// The parts of the cut. It is broken at each lane that has not recorded its state.
-pub(crate) fn cut(diagram: &Diagram, lanes: &[Marked]) -> Vec<[Point; 2]> {
-    let points = diagram.lanes.iter().zip(lanes).map(|(lane, marked)| Some(Point::new(lane.x, marked.cut?)));
-    let overhang = Point::new(OVERHANG, 0.0);
-    // It is level beside each lane, so that it passes above the boxes there.
-    let level = Point::new(diagram.pitch / 3.0, 0.0);
-    let mut parts = Vec::new();
-    for run in Vec::from_iter(points).split(Option::is_none) {
-        let mut corners = Vec::from_iter(run.iter().flatten().flat_map(|at| [*at - level, *at, *at + level]));
-        if let [first, .., last] = &mut corners[..] {
-            (*first, *last) = (*first + level - overhang, *last - level + overhang);
-        }
-        parts.extend(corners.windows(2).map(|ends| [ends[0], ends[1]]));
-    }
-    parts
 }

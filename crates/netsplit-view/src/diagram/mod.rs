@@ -6,7 +6,8 @@
 //! | what there is to draw, without any lengths | [`story`] |
 //! | reading that from a run | `servers` for the boxes, `wording` and `answers` for the labels, `lanes` for the order |
 //! | a snapshot's cut, a lease's bar, discarded writes and timestamps | `marks`, `clocks` |
-//! | where it all is | [`layout`], with `rows` for the heights, `cuts` for the walls and `labels` for the words on arrows |
+//! | where it all is | [`layout`], with `rows` for the heights, `cuts` for the walls, `snapshot` for a snapshot's cut and `labels` for the words on arrows |
+//! | breaking words into lines between two lanes | `fitted` |
 //! | rectangles that must not overlap | [`area`] |
 //! | elements for the page and for files, styled by `diagram.css` | [`draw`] |
 //!
@@ -17,12 +18,14 @@ pub mod area;
 mod clocks;
 pub(crate) mod cuts;
 pub mod draw;
+mod fitted;
 pub(crate) mod labels;
 pub(crate) mod lanes;
 pub mod layout;
 mod marks;
 mod rows;
 pub(crate) mod servers;
+mod snapshot;
 pub mod story;
 pub(crate) mod wording;
 

@@ -235,6 +235,10 @@ impl Story {
         self.lanes.iter().position(|lane| lane.node == node).unwrap_or_default()
     }
 
+    pub(crate) fn events(&self) -> impl Iterator<Item = &Event> {
+        self.sections.iter().flat_map(|section| &section.events)
+    }
+
     /// The text alternative: each line, followed by all that is drawn for it.
     pub fn description(&self) -> String {
         let mut lines = Vec::new();

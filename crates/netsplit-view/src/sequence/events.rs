@@ -20,7 +20,7 @@ use crate::svg::path_data::path;
 /// The least distance between two events of a process. A cut passes halfway.
 const STEP: f64 = 30.0;
 /// The least and the greatest distance between two lanes.
-const PITCHES: [f64; 2] = [76.0, 160.0];
+const PITCHES: [f64; 2] = [68.0, 160.0];
 /// The room between a dot and its words.
 const BESIDE: f64 = 8.0;
 /// How far a message to its own sender leaves the lane, and how far a cut passes the outer lanes.
@@ -28,24 +28,37 @@ const BULGE: f64 = 22.0;
 /// An arrow that passes closer to a dot seems to end there.
 const CLEARANCE: f64 = 8.0;
 const DOT: f64 = 3.5;
+/// What it costs if words cover others or leave the picture. A line through them costs one.
+const COVERED: usize = 1_000;
 
-/// A crowded event on an outer lane may find no room for its words. The picture is then made wider than was asked.
+/// Events are moved down until no line runs through any words. If words still cover each other or leave the picture,
+/// it is made wider than was asked.
 pub(super) fn figure(execution: &Execution, width: f64) -> Figure {
-    let narrow = of_width(execution, width);
-    let is_inside = |text: &Text| {
-        let [first, last] = text.area.bounds();
-        first.x >= 0.0 && last.x <= narrow.diagram.width
-    };
-    if narrow.diagram.texts.iter().all(is_inside) {
-        return narrow;
-    }
-    of_width(execution, narrow.diagram.width + PITCHES[1])
+    let (narrow, cost) = spread(execution, width);
+    if cost < COVERED { narrow } else { spread(execution, narrow.diagram.width + 2.0 * PITCHES[1]).0 }
 }
 
-fn of_width(execution: &Execution, width: f64) -> Figure {
-    let mut placer = Placer::new(execution, width);
-    execution.entries.iter().for_each(|entry| placer.add(entry));
-    placer.finish()
+/// The best of a few attempts, with its cost. Each lowers the events that were crowded in the one before.
+fn spread(execution: &Execution, width: f64) -> (Figure, usize) {
+    const MOST_ATTEMPTS: usize = 16;
+    /// All attempts together place no more events than this, so that a long text stays quick to edit.
+    const MOST_PLACED: usize = 800;
+    let mut lowered = vec![0.0; execution.events.len()];
+    let mut attempt = || {
+        let mut placer = Placer::new(execution, width, lowered.clone());
+        execution.entries.iter().for_each(|entry| placer.add(entry));
+        let (figure, costs) = placer.finish();
+        lowered.iter_mut().zip(&costs).filter(|(_, cost)| **cost > 0).for_each(|(by, _)| *by += CLEARANCE);
+        (figure, costs.iter().sum())
+    };
+    let mut best = attempt();
+    for _ in 1..MOST_ATTEMPTS.min(MOST_PLACED / execution.events.len().max(1)) {
+        if best.1 == 0 {
+            break;
+        }
+        best = std::cmp::min_by_key(best, attempt(), |(_, cost)| *cost);
+    }
+    best
 }
 
 pub(super) fn cut_name(execution: &Execution, cut: usize) -> String {
@@ -58,6 +71,8 @@ struct Placer<'a> {
     lanes: Vec<Lane>,
     /// The height of the last thing on each lane.
     ends: Vec<f64>,
+    /// How much lower than it could be each event is placed.
+    lowered: Vec<f64>,
     dots: Vec<Point>,
     /// The arrows so far, each with the position of its message.
     arrows: Vec<(usize, Arrow)>,
@@ -70,7 +85,7 @@ struct Placer<'a> {
 }
 
 impl<'a> Placer<'a> {
-    fn new(execution: &'a Execution, width: f64) -> Self {
+    fn new(execution: &'a Execution, width: f64, lowered: Vec<f64>) -> Self {
         let lane = |(name, index): (&String, u16)| Lane { node: NodeId::server(index), name: name.clone() };
         let lanes = Vec::from_iter(execution.processes.iter().zip(0..).map(lane));
         Self {
@@ -79,6 +94,7 @@ impl<'a> Placer<'a> {
             down: vec![None; lanes.len()],
             execution,
             lanes,
+            lowered,
             dots: Vec::new(),
             arrows: Vec::new(),
             walls: Vec::new(),
@@ -170,7 +186,7 @@ impl<'a> Placer<'a> {
         } else {
             None
         };
-        let dot = self.clear_place(Point::new(self.x(process), y), from);
+        let dot = self.clear_place(Point::new(self.x(process), y + self.lowered[id]), from);
         self.ends[process] = dot.y;
         self.dots.push(dot);
         if let Some(index) = messages.iter().position(|message| message.fate == stated::Fate::Received(id)) {
@@ -251,7 +267,7 @@ impl<'a> Placer<'a> {
         let id = MessageId { link, index: index as u32, copy: 0 };
         self.lines.add(Area::of_line(from, to));
         self.lines.add(Area::upright(to.towards(from, 4.0 / from.distance(to).max(1.0)), 8.0, 7.0));
-        self.arrows.push((index, Arrow { id, fate, section: 0, from, to }));
+        self.arrows.push((index, Arrow { id, fate, section: 0, from, bends: None, to }));
     }
 
     fn add_line(&mut self, class: &'static str, corners: &[Point]) {
@@ -260,7 +276,8 @@ impl<'a> Placer<'a> {
     }
 
     /// Writes words beside a place: on this side if they fit, and a little higher or lower if a line would cross them.
-    fn write_beside(&mut self, at: Point, side: f64, words: Remark) {
+    /// Returns what that place costs.
+    fn write_beside(&mut self, at: Point, side: f64, words: Remark) -> usize {
         const SHIFTS: [f64; 11] = [0.0, -5.0, 5.0, -9.0, 9.0, -12.0, 12.0, -15.0, 15.0, -18.0, 18.0];
         // Further away, words may seem to belong to another event. That is better only than covering or losing them.
         const NEAR: f64 = 13.0;
@@ -287,21 +304,23 @@ impl<'a> Placer<'a> {
                 || last.x > self.diagram.width
                 || (area.centre.x - at.x).abs() > (self.diagram.pitch / 2.0).max(BESIDE + width / 2.0 + 1.0)
                     && self.is_between_lanes(area.centre.x);
-            10 * (usize::from(is_astray) + self.words.overlapping(area).count())
+            COVERED * (usize::from(is_astray) + self.words.overlapping(area).count())
                 + if (area.centre.y - at.y).abs() > NEAR { 9 } else { self.lines.overlapping(area).count() }
         };
         let places = [side, -side].into_iter().flat_map(|side| SHIFTS.map(|shift| place(side, shift)));
         let area = places.min_by_key(cost).unwrap_or(place(side, 0.0));
+        let cost = cost(&area);
         self.words.add(area);
         self.diagram.texts.push(Text { words, area, is_flush_left: false, group: None });
+        cost
     }
 
     fn is_between_lanes(&self, x: f64) -> bool {
         (self.x(0)..self.x(self.lanes.len() - 1)).contains(&x)
     }
 
-    /// A cut passes each lane below the last event before it. Cuts that pass the same gap keep apart.
-    fn add_cut(&mut self, number: usize, cut: &stated::Cut) {
+    /// A cut passes each lane below the last event before it. Cuts that pass the same gap keep apart. Returns its corners.
+    fn add_cut(&mut self, number: usize, cut: &stated::Cut) -> Vec<Point> {
         let corner = |(process, count): (ProcessId, &u32)| {
             let is_last = |event: &stated::Event| event.process == process && event.position() == *count;
             let last =
@@ -325,6 +344,7 @@ impl<'a> Placer<'a> {
         self.diagram
             .marks
             .extend(marked.map(|(_, it)| draw::line("diagram-from-future", path(&[it.from, it.to], false))));
+        corners
     }
 
     /// Where two arrows cross. A label there could belong to either.
@@ -347,24 +367,28 @@ impl<'a> Placer<'a> {
         (0..self.arrows.len()).flat_map(with_earlier).collect()
     }
 
-    fn finish(mut self) -> Figure {
+    /// Also returns what the words of each event and the label of the message that it receives cost.
+    fn finish(mut self) -> (Figure, Vec<usize>) {
         let execution = self.execution;
         self.end_walls();
         self.diagram.height = (self.level() + MARGIN).max(2.0 * STEP).ceil();
         (0..self.lanes.len()).for_each(|process| self.end_outage(process, self.diagram.height));
-        execution.cuts.iter().enumerate().for_each(|(number, cut)| self.add_cut(number, cut));
-        for (event, dot) in execution.events.iter().zip(self.dots.clone()) {
-            event
-                .heading()
-                .into_iter()
-                .for_each(|name| self.write_beside(dot, -1.0, TextStyle::Strong.of(name)));
-            event
-                .time(execution.clocks)
-                .into_iter()
-                .for_each(|time| self.write_beside(dot, 1.0, TextStyle::Clock.of(time)));
-            self.words.add(Area::upright(dot, 2.0 * DOT, 2.0 * DOT));
-            self.diagram.marks.push(draw::disc("diagram-dot", dot, DOT));
+        let cuts =
+            Vec::from_iter(execution.cuts.iter().enumerate().map(|(number, cut)| self.add_cut(number, cut)));
+        for dot in &self.dots {
+            self.words.add(Area::upright(*dot, 2.0 * DOT, 2.0 * DOT));
+            self.diagram.marks.push(draw::disc("diagram-dot", *dot, DOT));
         }
+        let mut costs = Vec::new();
+        for (event, dot) in execution.events.iter().zip(self.dots.clone()) {
+            let name = event.heading().map(|name| self.write_beside(dot, -1.0, TextStyle::Strong.of(name)));
+            let time =
+                event.time(execution.clocks).map(|it| self.write_beside(dot, 1.0, TextStyle::Clock.of(it)));
+            costs.push(name.into_iter().chain(time).sum());
+        }
+        cuts.iter()
+            .flat_map(|cut| cut.windows(2))
+            .for_each(|ends| self.words.add(Area::of_line(ends[0], ends[1])));
         let label = |(place, (index, arrow)): (usize, &(usize, Arrow))| {
             let send = execution.messages[*index].send;
             // The lost copies of a message often end at the same wall, and then share a label.
@@ -376,16 +400,15 @@ impl<'a> Placer<'a> {
         let labels = Vec::from_iter(self.arrows.iter().enumerate().map(label));
         self.crossings().into_iter().for_each(|at| self.words.add(Area::upright(at, STEP, STEP / 2.0)));
         self.diagram.arrows = self.arrows.iter().map(|(_, arrow)| *arrow).collect();
-        labels::place(&mut self.diagram, &labels, self.words, 0.0);
+        for place in labels::place(&mut self.diagram, &labels, self.words, 0.0) {
+            let Message { send, fate, .. } = execution.messages[self.arrows[place].0];
+            costs[if let stated::Fate::Received(receive) = fate { receive } else { send }] += 1;
+        }
         let has_marked = execution.cuts.iter().any(|cut| !cut.from_future.is_empty());
         let legend = has_marked
             .then(|| TextStyle::Note.of(say!("A thick arrow leads from the future of a cut into its past.")));
-        Figure {
-            diagram: self.diagram,
-            dots: self.dots,
-            notes: Vec::from_iter(legend),
-            description: description(execution),
-        }
+        let notes = Vec::from_iter(legend);
+        (Figure { diagram: self.diagram, dots: self.dots, notes, description: description(execution) }, costs)
     }
 }
 
@@ -417,11 +440,13 @@ fn empty_diagram(execution: &Execution, lanes: &[Lane], width: f64) -> Diagram {
     let fits = |outer: &f64| 2.0 * outer + gaps * (PITCHES[0] + time / 2.0) <= width;
     let outer = [edge(name + time + BESIDE / 2.0), edge(time)].into_iter().find(fits).unwrap_or(0.0);
     let left = edge(name.max(cut.map_or(0.0, |cut| cut + BULGE))).max(outer);
-    let right = edge(time).max(outer);
-    let least = [PITCHES[0], name + time + 3.0 * BESIDE, label + 3.0 * BESIDE, heading + BESIDE]
-        .into_iter()
-        .fold(0.0, f64::max);
-    let pitch = ((width - left - right) / gaps.max(1.0)).min(PITCHES[1]).max(least).floor();
+    let least =
+        [PITCHES[0], name.max(time), label + BESIDE, heading + BESIDE].into_iter().fold(0.0, f64::max);
+    // Without room on its right, the words of the last lane stand on its left.
+    let has_room = left + gaps * least + edge(time) <= width;
+    let right = if has_room { edge(time).max(outer) } else { edge(0.0) };
+    let widest = PITCHES[1].max(name + time + 3.0 * BESIDE).max(label + 3.0 * BESIDE);
+    let pitch = ((width - left - right) / gaps.max(1.0)).min(widest).max(least).floor();
     let needed = left + gaps * pitch + right;
     let width = needed.max(width.min(super::bars::LEAST_WIDTH)).ceil();
     let first = (left + (width - needed) / 2.0).round();

@@ -376,6 +376,10 @@ impl<'a> Recorder<'a> {
         let legend = wording::legend(&*run, &sections, &messages, has_versions);
         let lanes =
             lanes::arrange(&*run, &messages, &cuts, draft.show().lanes.as_deref().unwrap_or_default());
-        Story { lanes, messages, sections, cuts, legend }
+        let mut story = Story { lanes, messages, sections, cuts, legend };
+        if draft.show().lanes.is_none() {
+            lanes::follow_cut(&mut story);
+        }
+        story
     }
 }

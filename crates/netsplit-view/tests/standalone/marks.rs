@@ -110,7 +110,7 @@ fn a_relay_that_changes_something_is_drawn() {
 }
 
 #[test]
-fn a_discarded_write_is_crossed_out_each_time() {
+fn a_discarded_write_is_marked_each_time() {
     let again = "L is promoted; Alice writes A at L, reaching nobody; L follows F1";
     let (story, diagram) = drawn(&draft(&format!("{FAILOVER}; {again}")));
     let struck = diagram.boxes.iter().filter(|it| it.aspect == Aspect::Discarded);

@@ -191,7 +191,8 @@ impl Targets<'_> {
         };
         // The arrows of a fan differ only towards their ends.
         let start = if arrow.fate == Fate::Late { arrow.from } else { arrow.from.towards(arrow.to, 0.6) };
-        Some(html! { <path {class} d={path(&[start, arrow.to], false)} {onclick} /> })
+        let corners = Vec::from_iter([start].into_iter().chain(arrow.parts().map(|[_, end]| end)));
+        Some(html! { <path {class} d={path(&corners, false)} {onclick} /> })
     }
 
     fn goes_to(&self, step: usize) -> Callback<MouseEvent> {
