@@ -121,7 +121,7 @@ fn a_discarded_write_is_marked_each_time() {
 #[test]
 fn a_question_has_none_of_the_marks() {
     for (lines, mark) in
-        [(SNAPSHOT, "cut"), (LEASES, "the lease"), (CAUSAL, "[1,0,0]"), (FAILOVER, "discard")]
+        [(SNAPSHOT, "cut"), (LEASES, "lease begins"), (CAUSAL, "[1,0,0]"), (FAILOVER, "discard")]
     {
         let last = lines.split("; ").count();
         assert!(file(&draft(lines)).contains(mark), "{lines}");
