@@ -292,6 +292,12 @@ fn a_refusal_names_its_line_and_quotes_no_answer() {
         ),
         ("raft 3; show question; \"Donnez le chef.\"; S1 is elected; expect S1 leads", 3, "“Task:”"),
         ("raft 3; \"Who wins? S1 is up.\"; S1 stands; who can be elected?", 2, "“Task:”"),
+        (
+            "paxos 3; S1 prepares; \"State the value.\"; S1 proposes X; expect X is chosen",
+            4,
+            "the task above",
+        ),
+        ("raft 3; S1 crashes; \"Who is next?\"; S2 reads; S2 is elected", 5, "the task above"),
         ("raft 3; S1 is elected; \"Le chef\"", 3, "“Task:”"),
         ("raft 3; S1 is elected; expect S1 leads; \"Who is it?\"", 4, "move this task above"),
         ("raft 3; S1 writes A; expect A is lost", 2, "`impossible:`"),

@@ -86,8 +86,9 @@ pub(super) fn of_figure(
     err: &mut dyn Write,
 ) -> Result<(String, Draft)> {
     let draft = as_asked(arguments, Draft::new(text)?, err)?;
-    let is_diagram =
-        arguments.kind.map_or(draft.picture() == Some(Picture::Diagram), |kind| kind == Kind::Diagram);
+    let is_diagram = arguments
+        .kind
+        .map_or(chosen_picture(arguments, &draft) == Some(Picture::Diagram), |kind| kind == Kind::Diagram);
     let draw = if is_diagram || draft.transcript().is_some() { diagram } else { strip };
     Ok((draw(arguments, &draft, err)?, draft))
 }
@@ -143,13 +144,20 @@ fn as_asked(arguments: &PictureArguments, draft: Draft, err: &mut dyn Write) -> 
     Ok(question)
 }
 
+/// The picture that a sequence chooses. If it chooses none, a solution completes the diagram of its question.
+fn chosen_picture(arguments: &PictureArguments, draft: &Draft) -> Option<Picture> {
+    draft.picture().or((arguments.solution && draft.typed_rows().is_empty()).then_some(Picture::Diagram))
+}
+
 /// The kind that is asked for, or else the one that a sequence chooses.
 fn kind(arguments: &PictureArguments, opened: &Opened, draft: Option<&Draft>) -> Kind {
-    let chosen = draft.filter(|_| stage_option(arguments).is_none()).map(|draft| match draft.picture() {
-        Some(Picture::Diagram) => Kind::Diagram,
-        Some(Picture::Logs) => Kind::Strip,
-        None if opened.position == Position::default() => Kind::Strip,
-        Some(Picture::Cluster) | None => Kind::Stage,
+    let chosen = draft.filter(|_| stage_option(arguments).is_none()).map(|draft| {
+        match chosen_picture(arguments, draft) {
+            Some(Picture::Diagram) => Kind::Diagram,
+            Some(Picture::Logs) => Kind::Strip,
+            None if opened.position == Position::default() => Kind::Strip,
+            Some(Picture::Cluster) | None => Kind::Stage,
+        }
     });
     arguments.kind.or(chosen).unwrap_or(Kind::Stage)
 }

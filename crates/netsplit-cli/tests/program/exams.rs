@@ -64,3 +64,11 @@ fn a_question_without_a_caption_still_has_its_task_and_its_settings() {
     assert!(text(&folder, "exam.md").contains("Who has A?"), "the text alternative lacks the task");
     assert!(svg.contains("Who has A?</text>") && svg.contains("set w=1"), "{svg}");
 }
+
+#[test]
+fn a_solution_completes_the_diagram_of_its_question() {
+    let folder = folder("completed", b"```netsplit\nraft 3\nS1 stands\nexpect S1 leads\n```\n");
+    assert_eq!(built(&folder, "solution.md", &["--solution"]).code, 0);
+    let svg = text(&folder, "solution-1.svg");
+    assert!(svg.contains("S1: sends “vote request"), "{svg}");
+}

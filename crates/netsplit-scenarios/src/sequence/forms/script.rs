@@ -32,7 +32,7 @@ pub(super) const FORMS: &[Form] = &[
     },
     Form {
         parts: &[Phrase("expect"), Subject, Is, Role],
-        task: Some(|it| say!("Which role does {server} have now?", server = it.server)),
+        task: Some(|it| say!("In which role or state is {server} now?", server = it.server)),
         example: "expect S1 is ROLE",
         help: word!("The server has this role."),
         play: |player, line| player.expect_role(line.server, &line.words.concat(), line.is_true),

@@ -9,6 +9,18 @@ pub(super) fn first_spoiler(lines: &[Line]) -> Option<[&Line; 2]> {
     setup.find_map(|(place, line)| Some([line, lines[..place].iter().rfind(|above| answers(line, above))?]))
 }
 
+/// The first line below the last task that could be its answer: an election, or an action of a script. The protocol
+/// decides whether those can happen, whereas a request or a fault is always possible.
+pub(super) fn first_decision_below(lines: &[Line], task: usize) -> Option<&Line> {
+    let is_decided = |line: &&Line| match line.action {
+        Action::Form(form, _) => form.own.is_some() || form.clauses == Clauses::Voters,
+        _ => false,
+    };
+    let below_tasks =
+        lines.rsplit(|line| line.number <= task || line.kind() == Some(Kind::Question)).next()?;
+    below_tasks.iter().filter(|line| !line.is_inquiry()).find(is_decided)
+}
+
 /// A line of the setup cannot be hidden, and says that it can happen. So `S2 is elected` answers
 /// `who can be elected?`, and `P2 proposes X` answers `impossible: P2 proposes Y`.
 fn answers(line: &Line, inquiry: &Line) -> bool {

@@ -102,6 +102,14 @@ fn end_of_setup(draft: &Draft, last_task: Option<usize>, has_own_task: bool) -> 
     // In a transcript, a later line can still delay earlier messages.
     let last = last_inquiry(plan).filter(|_| draft.transcript().is_none() && !has_chosen);
     let end = last.map_or(usize::MAX, |last| last.max(last_task.unwrap_or(0)));
+    let caption = last_task.filter(|number| *number > plan.system_end && !has_chosen);
+    let decision = caption.and_then(|number| hidden::first_decision_below(&plan.lines, number));
+    if let Some(line) = decision.filter(|line| line.number <= end) {
+        let problem = say!(
+            "this line could answer the task above it; end the figure above this line, or move the task below it"
+        );
+        return Err(Mistake::new(line.number, problem.to_owned()));
+    }
     let Some([spoiler, inquiry]) = hidden::first_spoiler(&plan.lines).filter(|[it, _]| it.number <= end)
     else {
         return Ok(end);
