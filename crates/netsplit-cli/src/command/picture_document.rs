@@ -15,6 +15,7 @@ use crate::fences::{self, Fence};
 use crate::files;
 use crate::image::Image;
 use crate::picture_folder::{Illustrated, picture_name};
+use crate::site_tool::SiteTool;
 use crate::splice::Lines;
 
 const ENDINGS: [&str; 5] = ["md", "markdown", "mdx", "qmd", "rmd"];
@@ -57,7 +58,7 @@ pub(super) fn write(arguments: &PictureArguments, target: &Path, err: &mut dyn W
                 remark.trim_start_matches("netsplit: ")
             )?;
         }
-        replacements.push(image.in_place_of(fence, &lines));
+        replacements.push(image.in_place_of(fence, &lines, tool));
         pictures.push(svg);
     }
     let document = lines.with(&replacements).into_bytes();
