@@ -16,7 +16,7 @@ const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 const FILES: [(&str, &str); 12] = [
     ("_index.qmd", "courses/quarto/_index.qmd"),
     ("clocks.netsplit", "crates/netsplit-scenarios/sequences/vector-clocks.netsplit"),
-    ("notes.md", "docs/sequences.md"),
+    ("notes.md", "courses/notes/notes.md"),
     ("figure-8.netsplit", "tests/sequences/paper/figure-8.netsplit"),
     ("my.json", "crates/netsplit-scenarios/gallery/raft/minority-leader.json"),
     ("my-scenario.json", "crates/netsplit-scenarios/gallery/raft/one-region.json"),
