@@ -171,6 +171,6 @@ pub trait ScriptState {
     fn vector_in(&self, id: MessageId) -> Option<String>;
     /// The numbers and words that an in-flight message carries.
     fn words_in(&self, id: MessageId) -> Vec<String>;
-    /// The units of work that handlers have done on this thread.
+    /// The units of work that the functions of scripts have done on this thread.
     fn work(&self) -> u64;
 }
