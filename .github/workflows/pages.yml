@@ -30,14 +30,13 @@ jobs:
     timeout-minutes: 90
     # On Debian the test command installs a browser automatically.
     container:
-      image: rust:1.95.0-bookworm
+      image: rust:1.100.1-bookworm
       options: --shm-size=1g
     steps:
       - uses: actions/checkout@v7
-      # Without this step, the tests would install Debian's Node 18, which is too old for some of the npm packages.
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - name: Cache the compiled dependencies
         uses: Swatinem/rust-cache@v2
         with:

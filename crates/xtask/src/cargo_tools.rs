@@ -5,7 +5,8 @@ use anyhow::Result;
 use crate::workspace::Workspace;
 use crate::{conda, shell};
 
-/// A program that conda-forge has under the same name, and that is otherwise built with its own lock file.
+/// A program that conda-forge has under the same name, and that is otherwise built with its own lock file. Each is
+/// pinned to the newest version that conda-forge has, because building one takes minutes.
 pub(crate) struct CargoTool {
     package: &'static str,
     version: &'static str,
@@ -19,7 +20,6 @@ const QUICK_BUILD: [&str; 4] = [
     "profile.release.debug=false",
 ];
 
-/// Newer versions need a newer Rust than this workspace pins.
 pub(crate) fn trunk() -> CargoTool {
     CargoTool { package: "trunk", version: "0.21.14" }
 }

@@ -3,11 +3,11 @@
 use std::fs;
 use std::path::Path;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
 use crate::workspace::Workspace;
-use crate::{courses, files, shell, system};
+use crate::{courses, files, shell};
 
 const LOCK: &str = "package-lock.json";
 
@@ -49,12 +49,13 @@ pub(crate) fn install_course_packages(workspace: &Workspace) -> Result<()> {
 }
 
 fn install_in(workspace: &Workspace, project: &Path) -> Result<()> {
-    if shell::find(workspace, "npm").is_none() {
-        println!("missing  npm, which installs them");
-        system::NPM.install(workspace)?;
-    }
+    // Debian's package is too old, so it cannot be installed as the other programs are.
+    ensure!(
+        shell::find(workspace, "npm").is_some(),
+        "npm is missing: install Node.js 26 or newer from https://nodejs.org, then try again"
+    );
     // No package needs an install script, so none may run.
-    let words = ["ci", "--ignore-scripts", "--no-audit", "--no-fund"];
+    let words = ["ci", "--engine-strict", "--ignore-scripts", "--no-audit", "--no-fund"];
     shell::run(shell::command(workspace, "npm")?.args(words).current_dir(project))
 }
 

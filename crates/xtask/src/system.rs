@@ -25,8 +25,6 @@ pub(crate) const CHROMIUM: Package = Package {
 };
 pub(crate) const FIREFOX: Package =
     Package { name: "Firefox", apt: &["firefox-esr"], brew: "--cask firefox", winget: &["Mozilla.Firefox"] };
-pub(crate) const NPM: Package =
-    Package { name: "Node.js with npm", apt: &["npm"], brew: "node", winget: &["OpenJS.NodeJS.LTS"] };
 pub(crate) const PYTHON: Package = Package {
     name: "Python 3.11 or newer, with venv",
     apt: &["python3", "python3-venv"],
@@ -97,7 +95,7 @@ fn is_root(workspace: &Workspace) -> Result<bool> {
 
 #[cfg(test)]
 mod tests {
-    use super::{NPM, names_debian};
+    use super::{FIREFOX, names_debian};
 
     #[test]
     fn only_debian_itself_counts_as_debian() {
@@ -108,12 +106,12 @@ mod tests {
     #[test]
     fn each_system_is_told_its_own_command() {
         for (system, command) in [
-            ("debian", "`sudo apt-get install --yes npm`"),
-            ("macos", "`brew install node`"),
-            ("windows", "`winget install OpenJS.NodeJS.LTS`"),
-            ("linux", "Debian calls it `npm`"),
+            ("debian", "`sudo apt-get install --yes firefox-esr`"),
+            ("macos", "`brew install --cask firefox`"),
+            ("windows", "`winget install Mozilla.Firefox`"),
+            ("linux", "Debian calls it `firefox-esr`"),
         ] {
-            assert!(NPM.advice(system).contains(command), "{}", NPM.advice(system));
+            assert!(FIREFOX.advice(system).contains(command), "{}", FIREFOX.advice(system));
         }
     }
 }
