@@ -59,10 +59,7 @@ fn listed(folder: &Path) -> Vec<PathBuf> {
 
 /// Returns the hosts of all URLs in a text; placeholders (`https://…`, `http://{}`) have no host.
 fn hosts(text: &str) -> impl Iterator<Item = &str> {
-    let addresses = text
-        .split("http")
-        .skip(1)
-        .filter_map(|rest| rest.strip_prefix('s').unwrap_or(rest).strip_prefix("://"));
+    let addresses = text.split("http").skip(1).filter_map(|rest| rest.trim_prefix('s').strip_prefix("://"));
     let hosts = addresses.map(|rest| {
         let end = rest.find(|c: char| !c.is_ascii_alphanumeric() && c != '.' && c != '-');
         &rest[..end.unwrap_or(rest.len())]

@@ -127,7 +127,7 @@ fn no_such_field(said: &str) -> String {
 fn no_such_function(call: &str) -> String {
     let (name, arguments) = call.split_once(" (").unwrap_or((call, ""));
     if name == "!" {
-        return not_a_condition(arguments.strip_suffix(')').unwrap_or(arguments));
+        return not_a_condition(arguments.trim_suffix(')'));
     }
     if arguments.starts_with("map, i64") && ["contains", "get", "set", "remove"].contains(&name) {
         return number_as_key();

@@ -209,7 +209,7 @@ impl Visitor<'_> for SignedNanoseconds {
     fn visit_str<E: Error>(self, text: &str) -> Result<i64, E> {
         let (sign, magnitude) = match text.strip_prefix('-') {
             Some(magnitude) => (-1, magnitude),
-            None => (1, text.strip_prefix('+').unwrap_or(text)),
+            None => (1, text.trim_prefix('+')),
         };
         let invalid = || E::invalid_value(Unexpected::Str(text), &self);
         let duration = magnitude.parse::<SimDuration>().map_err(|_| invalid())?;

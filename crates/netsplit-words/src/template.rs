@@ -65,7 +65,7 @@ impl Filling<'_> {
             return (self.sink)(Piece { text: &shown, argument: Some(position) });
         };
         let form = if kind.trim() == "plural" { crate::language().form(&shown) } else { "other" };
-        let fits = |key: &str| key == form || key == "other" || key.strip_prefix('=').unwrap_or(key) == shown;
+        let fits = |key: &str| key == form || key == "other" || key.trim_prefix('=') == shown;
         if let Some((_, words)) = forms_of(forms).find(|(key, _)| fits(key)) {
             self.text(words, &shown);
         }

@@ -54,7 +54,7 @@ impl Background {
         let ended = waiter.join().unwrap_or_else(|panic| resume_unwind(panic));
         let (status, time) = ended.with_context(|| format!("could not wait for `{line}`"))?;
         let output = fs::read(&log).with_context(|| format!("could not read {}", log.display()))?;
-        let output = String::from_utf8_lossy(&output).into_owned();
+        let output = String::from_utf8_lossy_owned(output);
         print!("{output}");
         ensure!(status.success(), "`{line}` failed ({status})");
         Ok(Finished { output, time })

@@ -34,7 +34,7 @@ async fn checked_in_the_terminal(page: &Page, name: &str) -> String {
     let (mut out, mut err) = (Vec::new(), Vec::new());
     netsplit_cli::run(["netsplit", "check-solution", &link], &mut out, &mut err);
     assert_eq!(String::from_utf8_lossy(&err), "", "{link}");
-    String::from_utf8_lossy(&out).into_owned()
+    String::from_utf8_lossy_owned(out)
 }
 
 fn is_met(name: &str) -> String {

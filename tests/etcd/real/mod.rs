@@ -28,7 +28,7 @@ pub(crate) fn output(command: &mut Command) -> Result<String> {
         "{command:?} failed: {}",
         String::from_utf8_lossy(&output.stderr).trim()
     );
-    Ok(String::from_utf8_lossy(&output.stdout).into_owned())
+    Ok(String::from_utf8_lossy_owned(output.stdout))
 }
 
 /// Unpacks Debian's packages into a folder, since installing them would start a service.

@@ -42,7 +42,7 @@ impl<'a> Options<'a> {
 }
 
 fn unquoted(value: String) -> String {
-    match value.strip_prefix('\'').and_then(|rest| rest.strip_suffix('\'')) {
+    match value.strip_circumfix('\'', '\'') {
         Some(inside) => inside.replace("''", "'"),
         // YAML's double quotes are those of JSON. Any other value is plain.
         None => serde_json::from_str(&value).unwrap_or(value),

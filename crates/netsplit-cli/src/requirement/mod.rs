@@ -42,7 +42,7 @@ impl FromStr for Requirement {
             .split_once(['<', '>'])
             .ok_or("a requirement is a measure, then <, <=, > or >=, then a limit, in quotes: 'p99<50ms'")?;
         let measure = name.parse::<Measure>().map_err(|unknown| unknown.to_string())?;
-        let written = rest.strip_prefix('=').unwrap_or(rest);
+        let written = rest.trim_prefix('=');
         let (limit, example) = match measure.unit() {
             Unit::Seconds => (
                 written.parse::<SimDuration>().ok().map(|time| time.0 as f64 / 1e9),
@@ -52,9 +52,7 @@ impl FromStr for Requirement {
                 let percent = written.strip_suffix('%').and_then(number).filter(|it| *it <= 100.0);
                 (percent.map(|percent| percent / 100.0), "a percentage such as 0.1%")
             }
-            Unit::PerSecond => {
-                (number(written.strip_suffix("/s").unwrap_or(written)), "a rate such as 500/s")
-            }
+            Unit::PerSecond => (number(written.trim_suffix("/s")), "a rate such as 500/s"),
             _ => (number(written), "a number such as 10"),
         };
         let limit = limit.or((written == "0").then_some(0.0));

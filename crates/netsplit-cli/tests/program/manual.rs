@@ -110,7 +110,7 @@ fn every_command_in_the_manual_works_and_prints_what_is_shown() {
         let folder = folder_for(&page);
         let mut output = String::new();
         for line in blocks(&page, &["sh", "console"]).concat().lines() {
-            let command = line.strip_prefix("$ ").unwrap_or(line);
+            let command = line.trim_prefix("$ ");
             if command.starts_with("netsplit ") {
                 let called = shell_in(&folder, &runnable(command));
                 assert!(is_expected(command, called.code), "{page}: {command}\n{called:?}");

@@ -66,7 +66,7 @@ impl Sampler {
         for (leg, (curve, drawn)) in (0..).zip(self.curves.iter().zip(&mut self.drawn)) {
             let mut draw = Draw::keyed(self.seed, stream, Purpose::Delay(leg), self.block);
             curve.fill(&mut draw, drawn);
-            for (values, offset) in drawn.chunks_exact_mut(BLOCK).zip(&self.offsets) {
+            for (values, offset) in drawn.as_chunks_mut::<BLOCK>().0.iter_mut().zip(&self.offsets) {
                 if *offset > 0.0 {
                     values.iter_mut().for_each(|value| *value += offset);
                 }

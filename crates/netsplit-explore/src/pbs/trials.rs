@@ -124,8 +124,7 @@ impl Witnessed {
     /// Counts the write-read pairs in a world's history.
     fn count(&mut self, history: &[OpRow], asked: u64) {
         let mut whole = 0;
-        for pair in history.chunks_exact(2) {
-            let [write, read] = pair else { continue };
+        for [write, read] in history.as_chunks().0 {
             let (Some(write_took), Some(read_took)) = (took(write), took(read)) else { continue };
             self.writes.add(write_took);
             self.reads.add(read_took);

@@ -79,7 +79,7 @@ pub(super) fn word(cursor: &mut Cursor<'_>) -> Result<Form, BadEdn> {
         "true" => Form::Boolean(true),
         "false" => Form::Boolean(false),
         // Clojure marks arbitrary-precision integers with N.
-        _ => match text.strip_suffix('N').unwrap_or(text).parse() {
+        _ => match text.trim_suffix('N').parse() {
             Ok(number) => Form::Integer(number),
             Err(_) => Form::Other(text.to_owned()),
         },

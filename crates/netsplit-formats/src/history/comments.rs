@@ -7,7 +7,7 @@ pub(crate) fn without_heading(text: &str) -> &str {
         rest = after.trim_start();
     }
     // The comments of EDN begin with a semicolon, and its own reader skips them.
-    let is_row = rest.strip_prefix(['[', '(']).unwrap_or(rest).trim_start().starts_with(['{', ';']);
+    let is_row = rest.trim_prefix(['[', '(']).trim_start().starts_with(['{', ';']);
     if is_row && rest.len() < text.trim_start().len() { rest } else { text }
 }
 

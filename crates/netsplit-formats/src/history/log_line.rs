@@ -35,12 +35,11 @@ pub(super) fn holds_row(text: &str) -> bool {
 /// The offset at which the row starts. Prefixes and logger names vary, but no other line has a process, a
 /// type and a function in sequence.
 fn start(text: &str) -> Option<usize> {
-    let place = |word: &str| word.as_ptr() as usize - text.as_ptr() as usize;
     let words: Vec<&str> = text.split_whitespace().take(HEADER).collect();
     let is_row = |words: &&[&str]| {
         is_process(words[0]) && TYPES.contains(&words[1]) && (words[2].starts_with(':') || words[2] == "nil")
     };
-    words.windows(3).find(is_row).map(|words| place(words[0]))
+    Some(text.substr_range(words.windows(3).find(is_row)?[0])?.start)
 }
 
 fn is_process(word: &str) -> bool {

@@ -172,7 +172,7 @@ fn parsed(text: &str, reading: &Reading) -> Result<ParsedHistory, BadHistory> {
         return Err(BadHistory { line: 1, reason: Reason::TooLarge });
     }
     // Skip a byte order mark.
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
+    let text = text.trim_prefix('\u{feff}');
     // The rows keep the numbers of their lines.
     let rows = comments::without_heading(text);
     let heading = text[..text.len() - rows.len()].matches('\n').count();

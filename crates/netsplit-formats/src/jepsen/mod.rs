@@ -152,7 +152,7 @@ fn stored(value: &Value, model: Model) -> String {
 
 /// Formats a key's name: a number or a keyword verbatim, anything else as a string.
 fn name(name: &str) -> String {
-    let bare = name.strip_prefix(':').unwrap_or(name);
+    let bare = name.trim_prefix(':');
     let is_plain = bare.chars().all(|next| next.is_ascii_alphanumeric() || next == '-') && !bare.is_empty();
     match is_plain && (name.starts_with(':') || name.parse::<i64>().is_ok()) {
         true => name.to_owned(),

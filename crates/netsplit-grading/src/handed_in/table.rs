@@ -24,7 +24,7 @@ pub(super) fn read(text: &str) -> Option<Vec<Vec<String>>> {
     let text = ENTITIES
         .iter()
         .fold(text.to_owned(), |text, entity| text.replace(*entity, &entity.replace(';', MASK)));
-    let tables = [b',', b';', b'\t'].into_iter().filter_map(|between| {
+    let tables = b",;\t".iter().filter_map(|&between| {
         let table = rows(&text, between);
         Some((fit(&table)?, table))
     });

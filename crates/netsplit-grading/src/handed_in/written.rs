@@ -26,7 +26,7 @@ pub(super) fn read(sheet: &str) -> Vec<WrittenAnswer> {
     for line in sheet.lines().map(str::trim) {
         if let Some(words) = line.strip_prefix('>') {
             if expects_answer {
-                current.text.extend(["\n", words.strip_prefix(' ').unwrap_or(words)]);
+                current.text.extend(["\n", words.trim_prefix(' ')]);
                 open = Open::Answer;
             }
         } else if let Some(title) = line.strip_prefix("## ") {
@@ -35,13 +35,13 @@ pub(super) fn read(sheet: &str) -> Vec<WrittenAnswer> {
             (open, expects_answer) = (Open::Nothing, true);
         } else if let Some(words) = line.strip_prefix("**") {
             finish(&mut current, &mut answers);
-            current.question = words.strip_suffix("**").unwrap_or(words).to_owned();
+            current.question = words.trim_suffix("**").to_owned();
             (open, expects_answer) =
                 (if words.ends_with("**") { Open::Nothing } else { Open::Question }, true);
         } else if line.is_empty() {
             open = Open::Nothing;
         } else if open == Open::Question {
-            current.question.extend([" ", line.strip_suffix("**").unwrap_or(line)]);
+            current.question.extend([" ", line.trim_suffix("**")]);
         } else if open == Open::Answer && !line.starts_with("- [") {
             current.text.extend([" ", line]);
         } else {

@@ -230,7 +230,7 @@ impl<'a> Parser<'a> {
             self.take(id + 1);
             self.has_arrow_ids = true;
         }
-        let shaft = self.rest.strip_prefix(['<', 'o', 'x']).unwrap_or(self.rest);
+        let shaft = self.rest.trim_prefix(['<', 'o', 'x']);
         if !["--", "==", "-.", "~~~", "->"].iter().any(|start| shaft.starts_with(start)) {
             return Ok(None);
         }

@@ -44,8 +44,8 @@ fn parent(children: &[u64]) -> u64 {
         return 0;
     }
     let mut bytes = [0; 8 * FANOUT as usize];
-    for (place, hash) in bytes.chunks_exact_mut(8).zip(children) {
-        place.copy_from_slice(&hash.to_le_bytes());
+    for (place, hash) in bytes.as_chunks_mut().0.iter_mut().zip(children) {
+        *place = hash.to_le_bytes();
     }
     let Digest(hash) = Digest::of_bytes(&bytes);
     hash

@@ -105,7 +105,7 @@ impl QuorumProperties {
         (seen.incarnation, seen.noted) = (incarnation, server.trail.noted);
         let (hints, durable) = (&kept(world, server, id).hints, &world.durable(id).hints);
         // Hints that were not yet durable were never acknowledged, so a crash may lose them.
-        let before_crash = Some(std::mem::replace(&mut seen.durable, durable.clone())).filter(|_| reborn);
+        let before_crash = reborn.then_some(std::mem::replace(&mut seen.durable, durable.clone()));
         let mut report = self.findings.report(found);
         if reborn && !world.config().sync_writes {
             report.not_checked(property::HINTS_KEPT, UNSYNCED);

@@ -243,7 +243,7 @@ impl Server {
     /// §3: the new tag has a higher number than any that a majority reported, and the writer breaks ties.
     fn tagged(coordination: &Coordination, best: &State, ctx: &mut Context<'_>) -> State {
         let highest = best.tag().unwrap_or_default();
-        let writer = Some(coordination.id).filter(|_| !ctx.config.flaws.tag_without_client);
+        let writer = (!ctx.config.flaws.tag_without_client).then_some(coordination.id);
         let tag = Tag { number: highest.number + 1, writer };
         let told = u64::from(coordination.answered().count());
         let client = node(coordination.id.client);

@@ -64,5 +64,5 @@ pub fn strict(text: &str) -> String {
     for (at, _) in text.match_indices('\n') {
         bytes[at] = b'\n';
     }
-    String::from_utf8_lossy(&bytes).into_owned()
+    String::from_utf8_lossy_owned(bytes)
 }

@@ -75,7 +75,7 @@ fn task_and_body(script: &str) -> (String, String) {
         let words = std::mem::take(line).trim().trim_start_matches('/');
         let starts_line = words.is_empty() || words.starts_with("  ") || words.starts_with(" - ");
         task.push(if starts_line || task.ends_with('\n') { '\n' } else { ' ' });
-        task.push_str(words.strip_prefix(' ').unwrap_or(words));
+        task.push_str(words.trim_prefix(' '));
     }
     (task.trim().to_owned(), lines.join("\n"))
 }

@@ -129,7 +129,7 @@ impl Exercise {
     /// The student's text in a program, which may have been written against other checks than these.
     pub fn text_in<'a>(&self, program: &'a str) -> &'a str {
         let text = program.strip_suffix(self.checks.as_str()).or_else(|| Some(split_at_checks(program)?.0));
-        text.map_or(program, |text| text.strip_suffix('\n').unwrap_or(text))
+        text.map_or(program, |text| text.trim_suffix('\n'))
     }
 
     /// The exercise's scenario with a student's text, unless that has an error or interferes with the checks.

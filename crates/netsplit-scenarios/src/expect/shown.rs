@@ -35,7 +35,7 @@ fn own_field(view: &NodeView, name: &str) -> Option<String> {
     }
     let (list, number) = name.strip_suffix(']')?.split_once('[')?;
     let place = number.parse::<usize>().ok()?.checked_sub(1)?;
-    let items = value(list)?.strip_prefix('[')?.strip_suffix(']')?;
+    let items = value(list)?.strip_circumfix('[', ']')?;
     items.split(", ").nth(place).map(str::to_owned)
 }
 

@@ -192,7 +192,7 @@ fn clock(text: &str) -> Option<Intervention> {
     let (node, by) = text.split_once(':')?;
     let offset = match by.strip_prefix('-') {
         Some(back) => -(time(back)?.0 as i64),
-        None => time(by.strip_prefix('+').unwrap_or(by))?.0 as i64,
+        None => time(by.trim_prefix('+'))?.0 as i64,
     };
     Some(Intervention::ClockOffset(node.parse().ok()?, offset))
 }

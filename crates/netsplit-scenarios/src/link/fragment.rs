@@ -83,7 +83,7 @@ pub fn parse_fragment(text: &str) -> Result<Fragment, LinkError> {
     if text.len() > limits::FRAGMENT_BYTES {
         return Err(LinkError::TooLong(limits::FRAGMENT_BYTES));
     }
-    let text = text.strip_prefix('#').unwrap_or(text);
+    let text = text.trim_prefix('#');
     let text = match link_repair::may_be_changed(text) {
         true => Cow::Owned(link_repair::restored(text)),
         false => Cow::Borrowed(text),

@@ -56,5 +56,5 @@ pub(crate) fn missing(name: &str) -> Option<Missing> {
 
 /// The first revision of a classic has no number in its name.
 fn file_of(name: &str) -> &str {
-    name.strip_suffix("@1").unwrap_or(name)
+    name.trim_suffix("@1")
 }

@@ -104,11 +104,11 @@ impl Code {
             let kind = match value {
                 "true" | "false" => ConstantKind::Switch,
                 _ if value.replace('_', "").parse::<i64>().is_ok() => ConstantKind::Number,
-                _ if value.strip_prefix('"')?.strip_suffix('"')?.contains('"') => return None,
+                _ if value.strip_circumfix('"', '"')?.contains('"') => return None,
                 _ => ConstantKind::Word,
             };
-            let start = value.as_ptr().addr() - self.text.as_ptr().addr();
-            Some(Constant { name: name.trim().to_ascii_lowercase(), kind, value: start..start + value.len() })
+            let value = self.text.substr_range(value)?.into();
+            Some(Constant { name: name.trim().to_ascii_lowercase(), kind, value })
         };
         self.text.lines().filter_map(constant).collect()
     }

@@ -151,5 +151,5 @@ pub fn title(text: &str) -> &str {
 }
 
 fn caption(line: &str) -> Option<&str> {
-    line.strip_prefix('"')?.strip_suffix('"')
+    line.strip_circumfix('"', '"')
 }

@@ -28,7 +28,7 @@ impl Colours {
 /// Puts the dark picture on top of the light one. Each begins to paint with an opaque rectangle.
 fn covered(light: &str, dark: &str) -> String {
     const END: &str = "</svg>\n";
-    let [light, dark] = [light, dark].map(|svg| svg.strip_suffix(END).unwrap_or(svg));
+    let [light, dark] = [light, dark].map(|svg| svg.trim_suffix(END));
     let paint = &dark[dark.find("<rect").unwrap_or(dark.len())..];
     [light, FOLLOWS_READER, paint, "</g>", END].concat()
 }

@@ -118,11 +118,10 @@ impl Style {
 
     /// Resolves the variables in a value; `None` if the result is the default anyway.
     fn filled(&self, path: &Path<'_>, value: &str) -> Option<String> {
-        if let Some(mixed) = value.strip_prefix("color-mix(in srgb, ").and_then(|rest| rest.strip_suffix(')'))
-        {
+        if let Some(mixed) = value.strip_circumfix("color-mix(in srgb, ", ')') {
             return self.mixed(mixed);
         }
-        let Some(name) = value.strip_prefix("var(").and_then(|rest| rest.strip_suffix(')')) else {
+        let Some(name) = value.strip_circumfix("var(", ')') else {
             return Some(pixels(value).unwrap_or_else(|| value.replace("transparent", "none")));
         };
         if let Some(role) = Role::named(name) {
@@ -149,7 +148,7 @@ impl Style {
     fn mixed(&self, parts: &str) -> Option<String> {
         let (over, ground) = parts.split_once(", ")?;
         let (over, share) = over.split_once(' ')?;
-        let role = |value: &str| Role::named(value.strip_prefix("var(")?.strip_suffix(')')?);
+        let role = |value: &str| Role::named(value.strip_circumfix("var(", ')')?);
         let share: f64 = share.strip_suffix('%')?.parse().ok()?;
         Some(self.theme.mixed(role(over)?, share / 100.0, role(ground)?))
     }

@@ -132,9 +132,9 @@ pub fn promised(promise: &Promise, model: &SystemModel) -> (Option<bool>, String
     let (timing, delivery, failures) = promise.needs;
     let lacking = |assumed: SystemModel| {
         names(&SystemModel {
-            timing: Some(timing).filter(|_| assumed.timing > Some(timing)),
-            delivery: Some(delivery).filter(|_| assumed.delivery > Some(delivery)),
-            failures: Some(failures).filter(|_| assumed.failures > Some(failures)),
+            timing: (assumed.timing > Some(timing)).then_some(timing),
+            delivery: (assumed.delivery > Some(delivery)).then_some(delivery),
+            failures: (assumed.failures > Some(failures)).then_some(failures),
             ..assumed
         })
     };

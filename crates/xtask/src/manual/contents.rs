@@ -51,7 +51,7 @@ pub(super) fn resolve(file: &str, link: &str) -> Result<String> {
 
 /// The place of a chapter among the book's sources, which is also its address.
 pub(super) fn place(chapter: &str) -> String {
-    let path = chapter.strip_prefix("docs/").unwrap_or(chapter);
+    let path = chapter.trim_prefix("docs/");
     if chapter == SUMMARY { path.to_owned() } else { path.replace(README, "index.md").to_lowercase() }
 }
 

@@ -96,7 +96,7 @@ fn files_with_terms(folder: &Path) -> Result<Vec<PathBuf>> {
 
 fn read(path: &Path) -> Result<String> {
     let text = fs::read(path).with_context(|| format!("could not read {}", path.display()))?;
-    Ok(String::from_utf8_lossy(&text).into_owned())
+    Ok(String::from_utf8_lossy_owned(text))
 }
 
 /// Deduplicates texts regardless of their line endings.

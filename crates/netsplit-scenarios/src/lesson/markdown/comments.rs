@@ -34,7 +34,7 @@ fn block_without_comments(block: &str) -> String {
     for comment in Source::new(body).lex().filter(|token| token.kind() == TokenKind::Comment) {
         let before = body[from..comment.span().start()].trim_end_matches([' ', '\t']);
         // A comment on a line of its own takes the line with it.
-        kept.push_str(before.strip_suffix('\n').unwrap_or(before));
+        kept.push_str(before.trim_suffix('\n'));
         from = comment.span().end();
     }
     kept.push_str(&body[from..]);

@@ -46,7 +46,7 @@ impl<'a> Cells<'a> {
         let (mut label, mut rest) = match text.split_once(':') {
             Some((label, rest)) => {
                 let rest = rest.trim_start_matches([' ', '*']);
-                (cells(label), cells(rest.strip_prefix(CELL_BORDERS).unwrap_or(rest)))
+                (cells(label), cells(rest.trim_prefix(CELL_BORDERS)))
             }
             None => {
                 let mut all = cells(text);

@@ -35,7 +35,7 @@ pub(super) fn text(class: &'static str, at: Point, anchor: &'static str, words: 
 
 fn heading(figure: &Figure) -> String {
     match figure {
-        Figure::Plot(name) => name.strip_prefix(THOUSANDTHS).unwrap_or(name).to_owned(),
+        Figure::Plot(name) => name.trim_prefix(THOUSANDTHS).to_owned(),
         Figure::Total(name) => say!("{name}, all servers together", name = name.replace('_', " ")),
         Figure::Clocks => say!("Clocks: difference from true time in ms").to_owned(),
         Figure::Blocks => say!("Chain of blocks").to_owned(),

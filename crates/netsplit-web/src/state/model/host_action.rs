@@ -15,7 +15,7 @@ use crate::state::options::Lock;
 impl Model {
     /// Performs an action such as `cut:n1|n2,n3`. The error says why it cannot be read, or why it was refused.
     pub(crate) fn act_for_host(&mut self, action: &str) -> Result<Effects, String> {
-        let control = Control::parse(action.strip_prefix("do:").unwrap_or(action));
+        let control = Control::parse(action.trim_prefix("do:"));
         let msg = self.message_for(control.map_err(|error| error.to_string())?)?;
         let first_notice = self.ui.next_notice;
         let effects = self.update(msg);

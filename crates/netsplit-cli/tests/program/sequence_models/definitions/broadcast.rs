@@ -181,7 +181,7 @@ impl History {
     /// What the program says that a server has delivered, in order.
     fn reported_deliveries(&self, run: &Run, server: ServerId) -> Vec<MessageId> {
         let prefix = format!("{server} delivers ");
-        let words = run.sentences().filter_map(|it| it.strip_prefix(&prefix)?.strip_suffix('.'));
+        let words = run.sentences().filter_map(|it| it.strip_circumfix(&prefix, '.'));
         let id = |text: &str| (0..self.messages.len()).find(|&it| text == word(it));
         words.map(|text| id(text).unwrap_or_else(|| panic!("{text} is invented in:\n{}", run.text))).collect()
     }
