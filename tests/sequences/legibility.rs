@@ -26,7 +26,7 @@ pub(super) const PHONE: f64 = 358.0;
 const MOST_LANES: usize = 5;
 
 /// Sequences that are harder to draw than the examples.
-const CROWDED: [&str; 13] = [
+const CROWDED: [&str; 19] = [
     "snapshot A B C; A starts a snapshot; B pays 1 to C",
     "snapshot A B; A pays 5 to B, reaching nobody; A starts a snapshot, reaching nobody; B receives payment; B receives marker",
     "snapshot A B C; A pays 5 to C, reaching nobody; B starts a snapshot, reaching nobody; C receives payment; A receives marker; C receives marker from B",
@@ -40,6 +40,12 @@ const CROWDED: [&str; 13] = [
     "lease-lock L S C1 C2 C3; C1 acquires; L pauses; L resumes; cut L, S | C1, C2, C3; wait 1s; heal; C2 acquires",
     "messages A B C D E; set clocks=vector; A sends m1 to E; C sends m2 to B; E sends m3 to A; B sends m4 to D",
     "messages A B C D E; set clocks=lamport; A does a; A sends request to C; C does c; C sends reply to A; D crashes",
+    r#"messages A B C; set clocks=vector; A does "writes the first draft"; A sends draft to C"#,
+    r#"messages A B C D E; set clocks=vector; A does "x = 5" as a; E does "read balance" as e"#,
+    "messages Client Gateway Orders Payments Database; set clocks=vector; Client sends m to Gateway as request",
+    "messages A B C D; set clocks=vector; A sends m to B as a; B does b; is the cut after a, b consistent?",
+    "messages A B C; A sends m to C as a; C does c; B does b; is the cut after a, c consistent?",
+    r#"messages A B C D E; A sends "prepare the order" to B; B does "checks the stock"; B sends ok to E; D crashes"#,
 ];
 
 type Outline = [Point; 4];
@@ -194,6 +200,12 @@ pub(super) fn faults(diagram: &Diagram, width: f64) -> Vec<String> {
         faults.push(format!("it is {} px wide", diagram.width));
     }
     faults
+}
+
+/// The straight parts of the lines of a class.
+pub(super) fn lines(diagram: &Diagram, class: &str) -> Vec<[Point; 2]> {
+    let ink = Ink::of(&draw::body(diagram, 0.0..diagram.height));
+    ink.lines.into_iter().filter(|(own, _)| own == class).map(|(_, ends)| ends).collect()
 }
 
 /// A line for each width in which a picture has faults.

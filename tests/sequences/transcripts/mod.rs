@@ -4,6 +4,7 @@ mod histories;
 mod history_model;
 mod messages;
 mod messages_model;
+mod messages_pictures;
 
 use netsplit_scenarios::sequence::transcript::Transcript;
 use netsplit_scenarios::sequence::transcript::history::TypedHistory;

@@ -18,7 +18,7 @@ pub mod area;
 mod clocks;
 pub(crate) mod cuts;
 pub mod draw;
-mod fitted;
+pub(crate) mod fitted;
 pub(crate) mod labels;
 pub(crate) mod lanes;
 pub mod layout;

@@ -2,25 +2,32 @@
 //!
 //! An event is as high as its lane and its message allow, so concurrent events stand side by side, as in a textbook.
 
+mod columns;
+mod description;
+mod frontier;
+mod spread;
+
 use netsplit_scenarios::sequence::transcript::messages::{
     self as stated, Entry, EventId, EventKind, Execution, Message, ProcessId,
 };
-use netsplit_sim::id::{Link, MessageId, NodeId, WallId};
+use netsplit_sim::id::{Link, MessageId, WallId};
 use netsplit_words::say;
 
+use self::columns::{Block, Columns, PITCHES};
+use self::description::description;
+use self::spread::spread;
 use super::figure::Figure;
 use crate::diagram::area::{Area, Areas};
 use crate::diagram::cuts::{self, Shape};
-use crate::diagram::layout::{Arrow, Diagram, LINE_HEIGHT, MARGIN, PlacedLane, Span, SpanKind, Text};
-use crate::diagram::story::{Cut, Fate, Lane, Remark, TextStyle};
+use crate::diagram::fitted::LEADING;
+use crate::diagram::layout::{Arrow, Diagram, LINE_HEIGHT, MARGIN, Span, SpanKind, Text};
+use crate::diagram::story::{Cut, Fate, Remark, TextStyle};
 use crate::diagram::{draw, labels};
 use crate::geometry::Point;
 use crate::svg::path_data::path;
 
 /// The least distance between two events of a process. A cut passes halfway.
 const STEP: f64 = 30.0;
-/// The least and the greatest distance between two lanes.
-const PITCHES: [f64; 2] = [68.0, 160.0];
 /// The room between a dot and its words.
 const BESIDE: f64 = 8.0;
 /// How far a message to its own sender leaves the lane, and how far a cut passes the outer lanes.
@@ -31,34 +38,18 @@ const DOT: f64 = 3.5;
 /// What it costs if words cover others or leave the picture. A line through them costs one.
 const COVERED: usize = 1_000;
 
-/// Events are moved down until no line runs through any words. If words still cover each other or leave the picture,
-/// it is made wider than was asked.
+/// Words stand in one line if that leaves them clear, and are stacked otherwise. If they still cover each other or
+/// leave the picture, it is made wider than was asked.
 pub(super) fn figure(execution: &Execution, width: f64) -> Figure {
-    let (narrow, cost) = spread(execution, width);
-    if cost < COVERED { narrow } else { spread(execution, narrow.diagram.width + 2.0 * PITCHES[1]).0 }
-}
-
-/// The best of a few attempts, with its cost. Each lowers the events that were crowded in the one before.
-fn spread(execution: &Execution, width: f64) -> (Figure, usize) {
-    const MOST_ATTEMPTS: usize = 16;
-    /// All attempts together place no more events than this, so that a long text stays quick to edit.
-    const MOST_PLACED: usize = 800;
-    let mut lowered = vec![0.0; execution.events.len()];
-    let mut attempt = || {
-        let mut placer = Placer::new(execution, width, lowered.clone());
-        execution.entries.iter().for_each(|entry| placer.add(entry));
-        let (figure, costs) = placer.finish();
-        lowered.iter_mut().zip(&costs).filter(|(_, cost)| **cost > 0).for_each(|(by, _)| *by += CLEARANCE);
-        (figure, costs.iter().sum())
-    };
-    let mut best = attempt();
-    for _ in 1..MOST_ATTEMPTS.min(MOST_PLACED / execution.events.len().max(1)) {
-        if best.1 == 0 {
-            break;
-        }
-        best = std::cmp::min_by_key(best, attempt(), |(_, cost)| *cost);
+    let roomy = columns::roomy(execution, width);
+    let narrow = columns::narrow(execution, width);
+    let is_wanted = roomy.diagram.width <= width || narrow.is_none();
+    let mut best = is_wanted.then(|| spread(execution, &roomy));
+    if let Some(narrow) = narrow.filter(|_| best.as_ref().is_none_or(|(_, cost)| *cost > 0)) {
+        best = best.into_iter().chain([spread(execution, &narrow)]).min_by_key(|(_, cost)| *cost);
     }
-    best
+    let wide = || spread(execution, &columns::roomy(execution, roomy.diagram.width + 2.0 * PITCHES[1]));
+    best.filter(|(_, cost)| *cost < COVERED).unwrap_or_else(wide).0
 }
 
 pub(super) fn cut_name(execution: &Execution, cut: usize) -> String {
@@ -67,13 +58,17 @@ pub(super) fn cut_name(execution: &Execution, cut: usize) -> String {
 
 struct Placer<'a> {
     execution: &'a Execution,
+    columns: &'a Columns,
+    /// The words of each event.
+    blocks: &'a [Vec<Block>],
     diagram: Diagram,
-    lanes: Vec<Lane>,
     /// The height of the last thing on each lane.
     ends: Vec<f64>,
     /// How much lower than it could be each event is placed.
-    lowered: Vec<f64>,
+    lowered: &'a [f64],
     dots: Vec<Point>,
+    /// Where processes crash and restart.
+    notes: Vec<Point>,
     /// The arrows so far, each with the position of its message.
     arrows: Vec<(usize, Arrow)>,
     /// Since when each process is down.
@@ -85,17 +80,22 @@ struct Placer<'a> {
 }
 
 impl<'a> Placer<'a> {
-    fn new(execution: &'a Execution, width: f64, lowered: Vec<f64>) -> Self {
-        let lane = |(name, index): (&String, u16)| Lane { node: NodeId::server(index), name: name.clone() };
-        let lanes = Vec::from_iter(execution.processes.iter().zip(0..).map(lane));
+    fn new(
+        execution: &'a Execution,
+        columns: &'a Columns,
+        blocks: &'a [Vec<Block>],
+        lowered: &'a [f64],
+    ) -> Self {
         Self {
-            diagram: empty_diagram(execution, &lanes, width),
-            ends: vec![-STEP / 4.0; lanes.len()],
-            down: vec![None; lanes.len()],
             execution,
-            lanes,
+            columns,
+            blocks,
+            diagram: columns.diagram.clone(),
+            ends: vec![-STEP / 4.0; columns.lanes.len()],
+            down: vec![None; columns.lanes.len()],
             lowered,
             dots: Vec::new(),
+            notes: Vec::new(),
             arrows: Vec::new(),
             walls: Vec::new(),
             words: Areas::default(),
@@ -105,6 +105,11 @@ impl<'a> Placer<'a> {
 
     fn x(&self, process: ProcessId) -> f64 {
         self.diagram.lanes[process].x
+    }
+
+    /// The room that an event keeps above and below itself for further lines of its words.
+    fn reach(&self, id: EventId) -> f64 {
+        self.blocks[id].iter().map(Block::extra_height).fold(0.0, f64::max)
     }
 
     /// Lets all lanes go on from one height, and returns it.
@@ -128,7 +133,7 @@ impl<'a> Placer<'a> {
             }
             Entry::Partition(links) => {
                 let cut = Cut { id: WallId(0), links: links.clone(), sections: 0..0 };
-                let (shape, top) = (cuts::shape(&self.lanes, &cut), self.level());
+                let (shape, top) = (cuts::shape(&self.columns.lanes, &cut), self.level());
                 self.walls.push((cut, shape, top));
             }
             Entry::Heal => self.end_walls(),
@@ -163,7 +168,8 @@ impl<'a> Placer<'a> {
         self.ends.fill(y - STEP / 2.0);
         self.ends[process] = y;
         let at = Point::new(self.x(process), self.ends[process]);
-        self.write_beside(at, 1.0, words);
+        self.write_beside(at, &self.columns.block(words, 1.0));
+        self.notes.push(at);
         at
     }
 
@@ -171,11 +177,15 @@ impl<'a> Placer<'a> {
         let Execution { events, messages, .. } = self.execution;
         let process = events[id].process;
         let sent = Vec::from_iter(messages.iter().enumerate().filter(|(_, message)| message.send == id));
-        let mut y = self.ends[process] + STEP;
-        // A message that arrives at once leaves no earlier than it must, or it would look like a late one.
+        let mut y = self.ends[process] + STEP + self.reach(id);
+        // A message that arrives at once leaves no earlier than it must, or it would look like a late one. But
+        // a cut must have room to pass between the ends of a message in transit.
         for (_, Message { to, fate, .. }) in &sent {
             let is_prompt = match fate {
-                stated::Fate::Received(receive) => events[*receive].line == events[id].line,
+                stated::Fate::Received(receive) => {
+                    events[*receive].line == events[id].line
+                        && !frontier::separates(self.execution, id, *receive)
+                }
                 fate => *fate == stated::Fate::Missed,
             };
             y = y.max(if is_prompt { self.ends[*to] + STEP - 1.5 * drop(process, *to) } else { 0.0 });
@@ -187,7 +197,7 @@ impl<'a> Placer<'a> {
             None
         };
         let dot = self.clear_place(Point::new(self.x(process), y + self.lowered[id]), from);
-        self.ends[process] = dot.y;
+        self.ends[process] = dot.y + self.reach(id);
         self.dots.push(dot);
         if let Some(index) = messages.iter().position(|message| message.fate == stated::Fate::Received(id)) {
             self.add_arrow(index, Fate::Late, dot);
@@ -249,7 +259,7 @@ impl<'a> Placer<'a> {
     }
 
     fn link(&self, from: ProcessId, to: ProcessId) -> Link {
-        Link::new(self.lanes[from].node, self.lanes[to].node)
+        Link::new(self.columns.lanes[from].node, self.columns.lanes[to].node)
     }
 
     fn add_arrow(&mut self, index: usize, fate: Fate, mut to: Point) {
@@ -257,7 +267,8 @@ impl<'a> Placer<'a> {
         let mut from = self.dots[send];
         if from.x == to.x {
             let corners = [from, from + Point::new(-BULGE, STEP / 3.0), to + Point::new(-BULGE, -STEP / 3.0)];
-            self.add_line("diagram-arrow", &corners);
+            self.keep_clear(&corners);
+            self.diagram.marks.push(draw::line("diagram-arrow", path(&corners, false)));
             from = corners[2];
         }
         if !fate.is_lost() {
@@ -266,28 +277,26 @@ impl<'a> Placer<'a> {
         let link = self.link(self.execution.events[send].process, receiver);
         let id = MessageId { link, index: index as u32, copy: 0 };
         self.lines.add(Area::of_line(from, to));
-        self.lines.add(Area::upright(to.towards(from, 4.0 / from.distance(to).max(1.0)), 8.0, 7.0));
+        self.lines.add(Area::upright(to.towards(from, 4.0 / from.distance(to).max(1.0)), 8.0, 8.0));
         self.arrows.push((index, Arrow { id, fate, section: 0, from, bends: None, to }));
     }
 
-    fn add_line(&mut self, class: &'static str, corners: &[Point]) {
-        corners.windows(2).for_each(|ends| self.lines.add(Area::of_line(ends[0], ends[1])));
-        self.diagram.marks.push(draw::line(class, path(corners, false)));
+    /// Lets words avoid a line.
+    fn keep_clear(&mut self, corners: &[Point]) {
+        corners.array_windows().for_each(|[from, to]| self.lines.add(Area::of_line(*from, *to)));
     }
 
-    /// Writes words beside a place: on this side if they fit, and a little higher or lower if a line would cross them.
+    /// Writes words beside a place: on their side if they fit, and a little higher or lower if a line would cross them.
     /// Returns what that place costs.
-    fn write_beside(&mut self, at: Point, side: f64, words: Remark) -> usize {
+    fn write_beside(&mut self, at: Point, block: &Block) -> usize {
         const SHIFTS: [f64; 11] = [0.0, -5.0, 5.0, -9.0, 9.0, -12.0, 12.0, -15.0, 15.0, -18.0, 18.0];
         // Further away, words may seem to belong to another event. That is better only than covering or losing them.
         const NEAR: f64 = 13.0;
-        let width = words.style.width(&words.text);
+        const HEIGHT: f64 = LINE_HEIGHT - 3.0;
+        let (width, extra) = (block.width(), block.extra_height());
         let place = |side: f64, shift: f64| {
-            let mut area = Area::upright(
-                at + Point::new(side * (BESIDE + width / 2.0), shift),
-                width,
-                LINE_HEIGHT - 3.0,
-            );
+            let mut area =
+                Area::upright(at + Point::new(side * (BESIDE + width / 2.0), shift), width, HEIGHT + extra);
             // A time can follow the name of its event.
             let name = self
                 .words
@@ -305,41 +314,51 @@ impl<'a> Placer<'a> {
                 || (area.centre.x - at.x).abs() > (self.diagram.pitch / 2.0).max(BESIDE + width / 2.0 + 1.0)
                     && self.is_between_lanes(area.centre.x);
             COVERED * (usize::from(is_astray) + self.words.overlapping(area).count())
-                + if (area.centre.y - at.y).abs() > NEAR { 9 } else { self.lines.overlapping(area).count() }
+                + if (area.centre.y - at.y).abs() > NEAR + extra / 2.0 {
+                    9
+                } else {
+                    self.lines.overlapping(area).count()
+                }
         };
-        let places = [side, -side].into_iter().flat_map(|side| SHIFTS.map(|shift| place(side, shift)));
-        let area = places.min_by_key(cost).unwrap_or(place(side, 0.0));
+        // The middle of several lines is level with the place, or else their last or their first.
+        let levels = &[0.0, -extra / 2.0, extra / 2.0][..if extra > 0.0 { 3 } else { 1 }];
+        let shifts = || levels.iter().flat_map(|level| SHIFTS.map(|shift| level + shift));
+        let sides = [block.side, -block.side].into_iter();
+        let places = sides.flat_map(|side| shifts().map(move |shift| (side, shift)));
+        let area =
+            places.map(|(side, shift)| place(side, shift)).min_by_key(cost).unwrap_or(place(block.side, 0.0));
         let cost = cost(&area);
         self.words.add(area);
-        self.diagram.texts.push(Text { words, area, is_flush_left: false, group: None });
+        let mut y = area.centre.y - extra / 2.0;
+        for (words, own) in block.lines.iter().cloned() {
+            let x = area.centre.x + ((width - own) / 2.0).copysign(at.x - area.centre.x);
+            let area = Area::upright(Point::new(x, y), own, HEIGHT);
+            self.diagram.texts.push(Text { words, area, is_flush_left: false, group: None });
+            y += LEADING;
+        }
         cost
     }
 
     fn is_between_lanes(&self, x: f64) -> bool {
-        (self.x(0)..self.x(self.lanes.len() - 1)).contains(&x)
+        (self.x(0)..self.x(self.columns.lanes.len() - 1)).contains(&x)
     }
 
-    /// A cut passes each lane below the last event before it. Cuts that pass the same gap keep apart. Returns its corners.
-    fn add_cut(&mut self, number: usize, cut: &stated::Cut) -> Vec<Point> {
-        let corner = |(process, count): (ProcessId, &u32)| {
-            let is_last = |event: &stated::Event| event.process == process && event.position() == *count;
-            let last =
-                self.execution.events.iter().position(is_last).map_or(-STEP / 4.0, |id| self.dots[id].y);
-            let earlier = self.execution.cuts[..number]
-                .iter()
-                .filter(|other| other.frontier[process] == *count)
-                .count();
-            Point::new(self.x(process), last + STEP / 2.0 + [0.0, 4.0, -4.0][earlier % 3])
+    /// Returns its corners, and adds to the costs of the events that make it cross a message in vain. Cuts that pass the
+    /// same gap keep apart.
+    fn add_cut(&mut self, number: usize, cut: &stated::Cut, costs: &mut [usize]) -> Vec<Point> {
+        let passages = frontier::passages(self, cut);
+        passages.iter().filter_map(|passage| passage.too_high).for_each(|id| costs[id] += 1);
+        let corner = |(process, passage): (ProcessId, &frontier::Passage)| {
+            let earlier = self.execution.cuts[..number].iter();
+            let earlier = earlier.filter(|other| other.frontier[process] == cut.frontier[process]).count();
+            Point::new(self.x(process), passage.y + [0.0, 4.0, -4.0][earlier % 3])
         };
-        let mut corners = Vec::from_iter(cut.frontier.iter().enumerate().map(corner));
+        let mut corners = Vec::from_iter(passages.iter().enumerate().map(corner));
         corners.insert(0, corners[0] - Point::new(BULGE, 0.0));
         corners.push(corners[corners.len() - 1] + Point::new(BULGE, 0.0));
-        self.add_line(["diagram-cut", "diagram-cut is-second", "diagram-cut is-third"][number % 3], &corners);
-        self.write_beside(
-            corners[0] + Point::new(BESIDE / 2.0, 0.0),
-            -1.0,
-            TextStyle::Note.of(cut_name(self.execution, number)),
-        );
+        self.keep_clear(&corners);
+        let name = TextStyle::Note.of(cut_name(self.execution, number));
+        self.write_beside(corners[0] + Point::new(BESIDE / 2.0, 0.0), &Block::line(name, -1.0));
         let marked = self.arrows.iter().filter(|(index, _)| cut.from_future.contains(index));
         self.diagram
             .marks
@@ -372,19 +391,21 @@ impl<'a> Placer<'a> {
         let execution = self.execution;
         self.end_walls();
         self.diagram.height = (self.level() + MARGIN).max(2.0 * STEP).ceil();
-        (0..self.lanes.len()).for_each(|process| self.end_outage(process, self.diagram.height));
-        let cuts =
-            Vec::from_iter(execution.cuts.iter().enumerate().map(|(number, cut)| self.add_cut(number, cut)));
+        (0..self.columns.lanes.len()).for_each(|process| self.end_outage(process, self.diagram.height));
+        let mut costs = vec![0; execution.events.len()];
+        let cuts = execution.cuts.iter().enumerate();
+        let cuts = Vec::from_iter(cuts.map(|(number, cut)| self.add_cut(number, cut, &mut costs)));
         for dot in &self.dots {
             self.words.add(Area::upright(*dot, 2.0 * DOT, 2.0 * DOT));
             self.diagram.marks.push(draw::disc("diagram-dot", *dot, DOT));
         }
-        let mut costs = Vec::new();
-        for (event, dot) in execution.events.iter().zip(self.dots.clone()) {
-            let name = event.heading().map(|name| self.write_beside(dot, -1.0, TextStyle::Strong.of(name)));
-            let time =
-                event.time(execution.clocks).map(|it| self.write_beside(dot, 1.0, TextStyle::Clock.of(it)));
-            costs.push(name.into_iter().chain(time).sum());
+        for (id, blocks) in self.blocks.iter().enumerate() {
+            costs[id] += blocks.iter().map(|block| self.write_beside(self.dots[id], block)).sum::<usize>();
+        }
+        let classes = ["diagram-cut", "diagram-cut is-second", "diagram-cut is-third"].into_iter().cycle();
+        for (corners, class) in cuts.iter().zip(classes) {
+            let strokes = frontier::strokes(corners, &self.words);
+            self.diagram.marks.push(draw::line(class, strokes.iter().map(|it| path(it, false)).collect()));
         }
         cuts.iter()
             .flat_map(|cut| cut.windows(2))
@@ -415,89 +436,4 @@ impl<'a> Placer<'a> {
 /// How far an arrow between two lanes falls at least.
 fn drop(from: ProcessId, to: ProcessId) -> f64 {
     STEP + 8.0 * from.abs_diff(to).saturating_sub(1).min(4) as f64
-}
-
-/// The lanes, far enough apart for the words between them, and in the middle of the width.
-fn empty_diagram(execution: &Execution, lanes: &[Lane], width: f64) -> Diagram {
-    let widest = |style: TextStyle, words: &dyn Fn(EventId) -> Option<String>| {
-        (0..execution.events.len()).filter_map(words).map(|words| style.width(&words)).fold(0.0, f64::max)
-    };
-    let name = widest(TextStyle::Strong, &|id| execution.events[id].heading());
-    let label = widest(TextStyle::Label, &|id| Some(execution.label(id).to_owned()));
-    let has_crash = execution.entries.iter().any(|entry| matches!(entry, Entry::Crash(_)));
-    let note = if has_crash {
-        TextStyle::Alarm.width(say!("crashed")).max(TextStyle::Note.width(say!("restarted")))
-    } else {
-        0.0
-    };
-    let time = widest(TextStyle::Clock, &|id| execution.events[id].time(execution.clocks)).max(note);
-    let heading = lanes.iter().map(|lane| TextStyle::Strong.width(&lane.name)).fold(0.0, f64::max);
-    let cut =
-        execution.cuts.len().checked_sub(1).map(|last| TextStyle::Note.width(&cut_name(execution, last)));
-    let edge = |words: f64| MARGIN + (BESIDE + words).max(heading / 2.0).max(BULGE + MARGIN);
-    let gaps = lanes.len().saturating_sub(1) as f64;
-    // Outside the outer lanes no arrow passes, so both words of an event go there if the width allows it.
-    let fits = |outer: &f64| 2.0 * outer + gaps * (PITCHES[0] + time / 2.0) <= width;
-    let outer = [edge(name + time + BESIDE / 2.0), edge(time)].into_iter().find(fits).unwrap_or(0.0);
-    let left = edge(name.max(cut.map_or(0.0, |cut| cut + BULGE))).max(outer);
-    let least =
-        [PITCHES[0], name.max(time), label + BESIDE, heading + BESIDE].into_iter().fold(0.0, f64::max);
-    // Without room on its right, the words of the last lane stand on its left.
-    let has_room = left + gaps * least + edge(time) <= width;
-    let right = if has_room { edge(time).max(outer) } else { edge(0.0) };
-    let widest = PITCHES[1].max(name + time + 3.0 * BESIDE).max(label + 3.0 * BESIDE);
-    let pitch = ((width - left - right) / gaps.max(1.0)).min(widest).max(least).floor();
-    let needed = left + gaps * pitch + right;
-    let width = needed.max(width.min(super::bars::LEAST_WIDTH)).ceil();
-    let first = (left + (width - needed) / 2.0).round();
-    let placed = |(lane, place): (&Lane, u16)| PlacedLane {
-        node: lane.node,
-        name: lane.name.clone(),
-        x: first + pitch * f64::from(place),
-    };
-    Diagram { width, pitch, lanes: lanes.iter().zip(0..).map(placed).collect(), ..Diagram::default() }
-}
-
-/// A line for each event and each fault.
-fn description(execution: &Execution) -> String {
-    let name = |process: ProcessId| execution.processes[process].as_str();
-    let sentence = |entry: &Entry| match entry {
-        Entry::Event(id) => {
-            let event = &execution.events[*id];
-            let extras =
-                event.heading().into_iter().chain(event.time(execution.clocks)).chain(deed(execution, *id));
-            format!("{}: {}.", name(event.process), Vec::from_iter(extras).join(", "))
-        }
-        Entry::Crash(process) => format!("{}: {}.", name(*process), say!("crashed")),
-        Entry::Restart(process) => format!("{}: {}.", name(*process), say!("restarted")),
-        Entry::Partition(_) => say!("A partition begins.").to_owned(),
-        Entry::Heal => say!("All cuts end.").to_owned(),
-    };
-    Vec::from_iter(execution.entries.iter().map(sentence)).join("\n")
-}
-
-/// What an event sends or receives.
-fn deed(execution: &Execution, id: EventId) -> Option<String> {
-    let receiver = |message: &Message| match (message.fate, &execution.processes[message.to]) {
-        (stated::Fate::Received(_) | stated::Fate::Kept, name) => name.clone(),
-        (stated::Fate::InTransit, name) => say!("{name} (in flight)", name),
-        (_, name) => say!("{name} (lost)", name),
-    };
-    let label = Some(execution.label(id)).filter(|label| !label.is_empty()).unwrap_or("…");
-    match execution.events[id].kind {
-        EventKind::Internal => None,
-        EventKind::Send(_) => {
-            let receivers = execution.messages.iter().filter(|message| message.send == id).map(receiver);
-            Some(say!(
-                "sends “{label}” to {receivers}",
-                label,
-                receivers = Vec::from_iter(receivers).join(", ")
-            ))
-        }
-        EventKind::Receive(send) => Some(say!(
-            "receives “{label}” from {name}",
-            label,
-            name = execution.processes[execution.events[send].process]
-        )),
-    }
 }
