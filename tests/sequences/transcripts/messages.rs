@@ -37,6 +37,19 @@ fn a_message_arrives_where_the_text_says() {
 }
 
 #[test]
+fn a_hash_between_quotes_begins_no_comment() {
+    for (line, label) in [
+        (r#"A sends "order #1" to B"#, "order #1"),
+        (r#"A sends "order#1" to B # the "first" one"#, "order#1"),
+        ("A sends “#1 and #2” to B as a # both", "#1 and #2"),
+        (r#"A sends m to B # not "n""#, "m"),
+        (r#"A sends "m" to B # not "n""#, "m"),
+    ] {
+        assert_eq!(execution(&holding(&format!("messages A B; {line}"))).label(0), label, "{line}");
+    }
+}
+
+#[test]
 fn a_quoted_text_stands_beside_its_event() {
     let draft = holding(
         "messages A B; A does \"x = 5\"; A sends m to B as a; B receives m as “y = x, and z”; B does \"done\" as b; \

@@ -41,6 +41,20 @@ fn begins_with_quoted_cell(line: &str) -> bool {
     after.is_some_and(|next| next.starts_with(|first: char| "\",;".contains(first) || first.is_ascii_digit()))
 }
 
+/// The first `#` that is neither in a caption nor in a quoted label.
+fn start_of_comment(line: &str) -> Option<usize> {
+    let mut read = line.rfind(QUOTES).filter(|_| line.starts_with(QUOTES)).unwrap_or(0);
+    loop {
+        let (before, after) = line[read..].split_once('#')?;
+        let is_in_label = before.split(QUOTES).count() % 2 == 0
+            && before.rsplit_once(QUOTES).is_some_and(|(outside, _)| outside.ends_with(char::is_whitespace));
+        match after.split_once(QUOTES).filter(|_| is_in_label) {
+            Some((_, rest)) => read = line.len() - rest.len(),
+            None => return Some(read + before.len()),
+        }
+    }
+}
+
 /// Commas and “and” only separate, and a symbol is a word of its own.
 fn split(text: &str) -> Vec<&str> {
     let pieces = text.split(|letter: char| letter.is_whitespace() || letter == ',');
@@ -64,8 +78,7 @@ impl<'a> Words<'a> {
     pub(in crate::sequence) fn new(number: usize, line: &'a str) -> Self {
         let ends_in_tab = line.ends_with('\t');
         let line = without_bullet(line);
-        let quoted = line.rfind(QUOTES).filter(|_| line.starts_with(QUOTES)).unwrap_or(0);
-        let end = line[quoted..].find('#').map_or(line.len(), |comment| quoted + comment);
+        let end = start_of_comment(line).unwrap_or(line.len());
         let is_attached = end < line.len() && line[..end].ends_with(char::is_alphanumeric);
         Self {
             ends_in_tab,
