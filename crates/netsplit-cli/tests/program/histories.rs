@@ -190,7 +190,7 @@ fn values_are_letters_only_if_all_have_one() {
 }
 
 #[test]
-fn comments_above_a_history_change_neither_its_verdict_nor_its_line_numbers() {
+fn comments_or_a_title_above_a_history_change_neither_its_verdict_nor_its_line_numbers() {
     let rows = [
         r#"{"process": 0, "type": "invoke", "f": "write", "value": 3}"#,
         r#"{"process": 0, "type": "ok", "f": "write", "value": 3}"#,
@@ -209,6 +209,11 @@ fn comments_above_a_history_change_neither_its_verdict_nor_its_line_numbers() {
         assert_eq!(plain.0 == 2, history == broken, "{plain:?}");
         for comment in ["// exported\n// today\n", "/* exported\ntoday */\n", "# exported\n#\n"] {
             assert_eq!(check([comment, history].concat()), plain, "{comment}{history}");
+        }
+        for title in ["Exported today\n\n", "raft test run\n# today\n"] {
+            let (code, out, remarks) = check([title, history].concat());
+            assert_eq!((code, &out), (plain.0, &plain.1), "{title}{history}");
+            assert!(code == 2 || remarks.contains("no operation"), "{remarks}");
         }
     }
     let (code, _, remarks) = check(format!("Exported today\n{}", rows.join("\n")));

@@ -1,14 +1,33 @@
-//! The comments that people put above the rows of a file, though its format has none.
+//! The title and the comments that people put above the rows of a file, though its format has neither.
 
-/// The text from its first row on, if only comments stand above that. Otherwise, the whole text.
+use super::form::is_history;
+use super::log_line;
+
+/// The text from its first row on, if only a title and comments stand above that. Otherwise, the whole text.
 pub(crate) fn without_heading(text: &str) -> &str {
+    let rows = below_title(text).unwrap_or_else(|| after_comments(text));
+    if begins_with_row(rows) && rows.len() < text.trim_start().len() { rows } else { text }
+}
+
+/// The rows, if the first line is a title. A log, too, may begin with a line of words and then a map.
+pub(super) fn below_title(text: &str) -> Option<&str> {
+    let (title, rest) = text.trim_start().split_once('\n')?;
+    let rows = after_comments(rest);
+    let is_title = title.starts_with(char::is_alphabetic) && !title.contains('{') && begins_with_row(rows);
+    (is_title && is_history(rows) && !text.lines().any(log_line::holds_row)).then_some(rows)
+}
+
+/// The comments of EDN begin with a semicolon, and its own reader skips them.
+fn begins_with_row(text: &str) -> bool {
+    text.trim_prefix(['[', '(']).trim_start().starts_with(['{', ';'])
+}
+
+fn after_comments(text: &str) -> &str {
     let mut rest = text.trim_start();
     while let Some(after) = after_comment(rest) {
         rest = after.trim_start();
     }
-    // The comments of EDN begin with a semicolon, and its own reader skips them.
-    let is_row = rest.trim_prefix(['[', '(']).trim_start().starts_with(['{', ';']);
-    if is_row && rest.len() < text.trim_start().len() { rest } else { text }
+    rest
 }
 
 fn after_comment(text: &str) -> Option<&str> {

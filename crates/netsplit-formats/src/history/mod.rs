@@ -173,6 +173,8 @@ fn parsed(text: &str, reading: &Reading) -> Result<ParsedHistory, BadHistory> {
     }
     // Skip a byte order mark.
     let text = text.trim_prefix('\u{feff}');
+    // A title could be a damaged row, so it is reported as any other line is.
+    let titles = usize::from(comments::below_title(text).is_some());
     // The rows keep the numbers of their lines.
     let rows = comments::without_heading(text);
     let heading = text[..text.len() - rows.len()].matches('\n').count();
@@ -186,7 +188,7 @@ fn parsed(text: &str, reading: &Reading) -> Result<ParsedHistory, BadHistory> {
     };
     let mut parsed = joining::history(&halves, reading)?;
     parsed.further_remarks.extend((clients.skipped > 0).then_some(Remark::SkippedMessages(clients.skipped)));
-    Ok(ParsedHistory { other_lines, ..parsed })
+    Ok(ParsedHistory { other_lines: other_lines + titles, ..parsed })
 }
 
 fn of_maps(text: &str) -> Result<Vec<RawRow>, BadHistory> {
