@@ -54,9 +54,10 @@ fn called(output: Output) -> Called {
     }
 }
 
-/// The path of a temporary file for this test.
+/// The path of a temporary file for this test. Each test has a folder, since tests that run at once may use one name.
 pub(crate) fn file(name: &str) -> PathBuf {
-    let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR"));
+    let test = std::thread::current().name().unwrap_or_default().replace("::", "-");
+    let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(test);
     fs::create_dir_all(&folder).expect("target/ can be written to");
     folder.join(name)
 }
