@@ -20,6 +20,7 @@ const KNOWN: &[&str] = &[
     "json-schema.org",
     "lamport.azurewebsites.net",
     "nexte.st",
+    "nodejs.org",
     "pmg.csail.mit.edu",
     "raft.github.io",
     "rhai.rs",

@@ -351,7 +351,10 @@ fn too_much_of_anything_is_refused() {
         "script[0].do.wall.sketch.path must be a list of at most 200",
     );
     refuses(&" ".repeat(limits::DOCUMENT_BYTES + 1), "exceeds the size limit of 8388608 bytes");
-    refuses(&format!("{}{}", "[".repeat(9_000), "]".repeat(9_000)), "invalid JSON at line 1, column 128");
+    refuses(
+        &format!("{}{}", "[".repeat(9_000), "]".repeat(9_000)),
+        "line 1, column 128; lists and objects are nested more than 127 levels",
+    );
 }
 
 #[test]

@@ -196,10 +196,10 @@ fn every_way_to_spoil_a_link_has_its_own_sentence() {
         (format!("#s=j1.{{}}.{:08x}", crc32fast::hash(b"{}")), "not base64url"),
         (sealed("z1", b"not deflated"), "deflated bytes are damaged"),
         (sealed("j1", &[0xff, 0xfe]), "not text"),
-        (sealed("j1", b"hello"), "invalid JSON at line 1, column 1"),
+        (sealed("j1", b"hello"), "the JSON cannot be read at line 1, column 1;"),
         (sealed("j1", b"{\"schema\":3}"), "schema 3; this one reads up to 2"),
         (sealed("j1", b"{\"protocol\":\"zab\"}"), "no protocol “zab”; it has raft"),
-        (sealed("j1", "[".repeat(40_000).as_bytes()), "invalid JSON at line 1, column 128"),
+        (sealed("j1", "[".repeat(40_000).as_bytes()), "line 1, column 128; lists and objects are nested"),
         ("x".repeat(limits::FRAGMENT_BYTES + 1), "length limit of 65536 bytes"),
         (
             "#scenario=raft/playgruond".to_owned(),

@@ -34,7 +34,11 @@ fn bad_links() -> Vec<Bad> {
         bad("of a negative time", edited("until", json!(-5)), &["until must be", "not -5"]),
         bad("of an endless run", edited("until", json!(9e300)), &["until must be", "not"]),
         bad("of a field unknown", edited("colour", json!("red")), &["colour is not a known field"]),
-        bad("without JSON inside", format!("#s={}", link::sealed("j1", "{not json")), &["invalid json"]),
+        bad(
+            "without JSON inside",
+            format!("#s={}", link::sealed("j1", "{not json")),
+            &["json cannot be read"],
+        ),
         bad("of an unknown name", "#scenario=raft/no-such-story".to_owned(), &["no “raft/no-such-story”"]),
         bad(
             "of an absurd step",
