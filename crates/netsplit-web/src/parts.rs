@@ -157,6 +157,7 @@ parts! {
     WRITING: Writing = writing in dialogs {
         completions: fn(&str, usize) -> Completions = netsplit_scenarios::sequence::completions,
         write: fn(&mut OpenSequence, &mut Model, &Msg) -> Effects = OpenSequence::write,
+        check_length: fn(&OpenSequence, &mut Model) = OpenSequence::check_length,
         menu: fn(&OpenSequence, &Model, Selection) -> Option<Menu<MenuAction>> = OpenSequence::menu,
         lines: fn(&AppHandle, &Model, &OpenSequence) -> Html = panel::line_list::list,
         help: fn(&str) -> Option<serde_json::Value> = crate::widgets::manual::for_mistake,

@@ -23,7 +23,7 @@ const WAYS_IN: [(&str, &[&str], usize); 11] = [
     ("start page or Raft lab", &["raft", "verdicts"], 962_000),
     ("other Raft link", &["raft"], 760_000),
     ("sequence on Raft", &["raft", "sequences"], 995_000),
-    ("sequence on Raft, with its diagram", &["raft", "sequences", "diagram"], 1_049_000),
+    ("sequence on Raft, with its diagram", &["raft", "sequences", "diagram"], 1_054_000),
     ("lesson on Raft", &["lessons", "raft"], 1_042_000),
     ("link to a script", &["script"], 1_085_000),
     ("link to a service map", &["services"], 1_006_000),

@@ -17,8 +17,17 @@ const NATIVE: &str = "wasm-opt";
 /// `--all-features` is omitted because Chromium rejects the resulting module ("Invalid import kind 126").
 /// The first kilobyte of memory is the far end of Rust's stack. Calling it unused lets wasm-opt fold small additions into
 /// loads and stores.
-const OPTIMISE: [&str; 5] =
-    ["-Oz", "--low-memory-unused", "--strip-debug", "--strip-producers", "--strip-target-features"];
+/// The other options help compression: instances of a generic function stay alike, and come to stand side by side.
+const OPTIMISE: [&str; 8] = [
+    "-Oz",
+    "--low-memory-unused",
+    "--skip-pass=merge-similar-functions",
+    "--one-caller-inline-max-function-size=30",
+    "--reorder-functions-by-name",
+    "--strip-debug",
+    "--strip-producers",
+    "--strip-target-features",
+];
 
 /// Replaces modules with smaller, equivalent ones.
 pub(crate) fn run(workspace: &Workspace, modules: &[PathBuf]) -> Result<()> {

@@ -15,6 +15,10 @@ use crate::workspace::Workspace;
 
 pub(super) const CRATE: &str = "netsplit-web";
 
+/// At link time, LLVM would inline into the kernel and the standard library as it does for speed. The kernel has been
+/// optimised for speed by then, so this mostly enlarges cold code. The value is LLVM's own for the smallest code.
+const LINK_FOR_SIZE: &str = "-Cllvm-args=-inline-threshold=5";
+
 /// The kind of build.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Build {
@@ -47,7 +51,7 @@ impl Build {
 pub(super) fn compile(workspace: &Workspace, build: Build) -> Result<PathBuf> {
     let (profile, folder) = build.profile();
     let mut cargo = shell::command(workspace, "cargo")?;
-    cargo.args(["build", "--package", CRATE, "--target", WASM_TARGET, "--profile", profile]);
+    cargo.args(["rustc", "--package", CRATE, "--bin", CRATE, "--target", WASM_TARGET, "--profile", profile]);
     if build.is_release() {
         cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", release_flags(workspace, build));
         // Rhai's hasher generates random keys at compile time.
@@ -55,6 +59,9 @@ pub(super) fn compile(workspace: &Workspace, build: Build) -> Result<PathBuf> {
     }
     if build == Build::Release {
         cargo.args(["--features", "split"]);
+    }
+    if build.is_release() {
+        cargo.args(["--", LINK_FOR_SIZE]);
     }
     shell::run(&mut cargo)?;
     Ok(workspace.cargo_target().join(WASM_TARGET).join(folder).join(format!("{CRATE}.wasm")))
@@ -84,7 +91,9 @@ fn release_flags(workspace: &Workspace, build: Build) -> String {
 pub(crate) fn bind(module: &Path, folder: &Path, name: &str, build: Build) -> Result<()> {
     let mut bindgen = Bindgen::new();
     // Parts import the table and the stack pointer from the main module.
-    bindgen.keep_lld_exports(build == Build::Release).remove_name_section(build != Build::Development);
+    bindgen.keep_lld_exports(build == Build::Release);
+    // wasm-opt sorts the functions of a release by their names, and then removes those.
+    bindgen.remove_name_section(build == Build::Preview);
     let bound = bindgen.input_path(module).out_name(name).typescript(false).demangle(false).web(true);
     bound
         .and_then(|bindgen| bindgen.generate(folder))

@@ -18,14 +18,19 @@ const CREDITS: &str = "point points pt pts mark marks punkt punkte p";
 ///
 /// Its last sentence decides, because “Who wins? S1 does.” gives its own answer.
 pub fn is_task(prose: &str) -> bool {
-    let prose = prose.trim().to_lowercase();
+    let prose = lowercase(prose.trim());
     let is_labelled = prose.split_once(':').is_some_and(|(label, _)| is_among(label.trim(), LABELS));
     is_labelled || sentences(without_credit(&prose)).last().is_some_and(asks)
 }
 
 /// Whether some sentence of it asks or instructs, so that it must not be left out without a word.
 pub fn has_task(prose: &str) -> bool {
-    is_task(prose) || sentences(&prose.to_lowercase()).any(asks)
+    is_task(prose) || sentences(&lowercase(prose)).any(asks)
+}
+
+/// `str::to_lowercase` would add 2 kB to the download of every sequence, for the Greek final sigma.
+fn lowercase(prose: &str) -> String {
+    prose.chars().flat_map(char::to_lowercase).collect()
 }
 
 fn without_credit(prose: &str) -> &str {

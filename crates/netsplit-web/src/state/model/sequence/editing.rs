@@ -181,13 +181,23 @@ impl OpenSequence {
                 model.ui.postpone(part, Msg::Sequence(SequenceChange::Replay));
             }
         }
-        let may_be_too_long = self.text().len() > limits::FRAGMENT_BYTES / 2;
-        if may_be_too_long && link::fragment(self.text(), Some(self.cursor())).len() > limits::FRAGMENT_BYTES
-        {
+        // The compressor is large, so a sequence is shown without it.
+        if self.text().len() > limits::FRAGMENT_BYTES / 2 {
+            match WRITING.get() {
+                Ok(part) => (part.check_length)(self, model),
+                Err(part) => {
+                    model.ui.postpone(part, Msg::Sequence(SequenceChange::Replay));
+                }
+            }
+        }
+        Effects { link: true, ..self.show(model) }
+    }
+
+    pub(crate) fn check_length(&self, model: &mut Model) {
+        if link::fragment(self.text(), Some(self.cursor())).len() > limits::FRAGMENT_BYTES {
             model
                 .ui
                 .warn(say!("This text is too long for a link. Save it as a file, under Share.").to_owned());
         }
-        Effects { link: true, ..self.show(model) }
     }
 }
