@@ -5,6 +5,7 @@ use std::fmt::Write;
 use netsplit_scenarios::sequence::transcript::messages::{Execution, Fate};
 use netsplit_seeds::at_least;
 use netsplit_view::geometry::{Point, intersection};
+use netsplit_view::picture::PRINT_WIDTH;
 use netsplit_view::sequence::Figure;
 use rayon::prelude::{IntoParallelIterator, ParallelIterator};
 
@@ -79,4 +80,13 @@ fn random_messages_fit_a_phone_and_nearly_all_are_without_a_fault() {
     let failures: Vec<_> = failures.collect();
     println!("{} of {count} pictures have a fault", failures.len());
     assert!(failures.len() as u64 <= count / 25, "{}", failures.join("\n"));
+}
+
+#[test]
+fn cuts_that_cross_each_other_leave_the_picture_short() {
+    let events = r#"messages A B C D; set clocks=lamport; A sends m to D as a; B does "enter critical section" as b; C sends n to A, reaching nobody; B crashes; D receives m as "grant noted"; D sends ok to A as d; B does "recover from log" as e; C does "timeout" as f; A receives ok as g"#;
+    let cuts = r#"is the cut after a, e, f consistent?; is the cut after g, b, "grant noted" consistent?"#;
+    let height = |text: &str| Figure::of(&draft(text), PRINT_WIDTH).unwrap().diagram.height;
+    assert_eq!(draft(&format!("{events}; {cuts}")).mistake(), None);
+    assert!(height(&format!("{events}; {cuts}")) < 3.0 * height(events));
 }

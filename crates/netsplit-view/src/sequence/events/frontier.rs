@@ -116,7 +116,7 @@ fn passing(placer: &Placer<'_>, cut: &Cut, x: f64) -> Passing {
         match (is_past(send), is_received) {
             (true, true) => passing.past = passing.past.max(y),
             (false, false) if passing.future.is_none_or(|(first, _)| y < first) => {
-                passing.future = Some((y, send))
+                passing.future = Some((y, send));
             }
             _ => {}
         }

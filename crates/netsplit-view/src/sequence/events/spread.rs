@@ -3,7 +3,7 @@
 use netsplit_scenarios::sequence::transcript::messages::Execution;
 
 use super::columns::Columns;
-use super::{CLEARANCE, Placer, frontier};
+use super::{CLEARANCE, Placer, STEP, frontier};
 use crate::sequence::figure::Figure;
 
 const MOST_ROUNDS: usize = 16;
@@ -36,6 +36,8 @@ pub(super) fn spread(execution: &Execution, columns: &Columns) -> (Figure, usize
         Attempt { lowered, relieved, figure, cost: costs.iter().sum() }
     };
     let mut best = attempt(vec![0.0; count]);
+    // Cuts that cross each other would push their events down without end.
+    let tallest = 1.5 * best.figure.diagram.height + 3.0 * STEP;
     let mut relieved = best.relieved.clone();
     for round in 1..MOST_PLACED / count.max(1) {
         if best.cost == 0 {
@@ -49,7 +51,9 @@ pub(super) fn spread(execution: &Execution, columns: &Columns) -> (Figure, usize
         });
         let next = attempt(lowered);
         relieved = next.relieved.clone();
-        best = std::cmp::min_by_key(best, next, |it| it.cost);
+        if next.cost < best.cost && next.figure.diagram.height <= tallest {
+            best = next;
+        }
     }
     (best.figure, best.cost)
 }
