@@ -210,7 +210,7 @@ fn comments_or_a_title_above_a_history_change_neither_its_verdict_nor_its_line_n
         for comment in ["// exported\n// today\n", "/* exported\ntoday */\n", "# exported\n#\n"] {
             assert_eq!(check([comment, history].concat()), plain, "{comment}{history}");
         }
-        for title in ["Exported today\n\n", "raft test run\n# today\n"] {
+        for title in ["Exported today\n\n", "raft test run\n# today\n", "\"Run 7\"\n\n", "[7] {etcd}\n\n"] {
             let (code, out, remarks) = check([title, history].concat());
             assert_eq!((code, &out), (plain.0, &plain.1), "{title}{history}");
             assert!(code == 2 || remarks.contains("no operation"), "{remarks}");
