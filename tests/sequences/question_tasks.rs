@@ -181,3 +181,9 @@ fn a_server_is_not_shown_with_a_balance_that_a_line_replaces() {
         assert!(!shown.contains("A: balance 100") && shown.contains("C: balance 100"), "{text}\n{shown}");
     }
 }
+
+#[test]
+fn an_instruction_after_a_comma_is_not_replaced_without_a_word() {
+    let text = "messages A B; \"For 2 points, name the first event\"; A does a; expect a is at 1";
+    assert_eq!(draft(text).question().err().map(|refusal| refusal.line), Some(2));
+}

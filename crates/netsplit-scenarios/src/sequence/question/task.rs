@@ -23,9 +23,9 @@ pub fn is_task(prose: &str) -> bool {
     is_labelled || sentences(without_credit(&prose)).last().is_some_and(asks)
 }
 
-/// Whether some sentence of it asks or instructs, so that it must not be left out without a word.
+/// Whether some clause of it asks or instructs, so that it must not be left out without a word.
 pub fn has_task(prose: &str) -> bool {
-    is_task(prose) || sentences(&lowercase(prose)).any(asks)
+    is_task(prose) || sentences(&lowercase(prose)).flat_map(|it| it.split(", ")).any(asks)
 }
 
 /// `str::to_lowercase` would add 2 kB to the download of every sequence, for the Greek final sigma.
