@@ -55,8 +55,10 @@ async fn a_fence_shows_its_answer_on_a_tap_and_prints_as_the_question() {
         page.visit(&format!("{}exam.html", site.open("127.0.0.1"))).await;
         let [screen, paper] = [".screen svg", ".paper svg"].map(|part| in_picture(0, part));
         let question = page.until("the bars are drawn", &format!("{screen}?.outerHTML")).await;
-        let is_question =
-            |svg: &str| svg.contains("R(x)nil") && !svg.contains("inearizable") && !svg.contains("stale");
+        let is_question = |svg: &str| {
+            ["R(x)nil", "Is this history linearizable"].iter().all(|it| svg.contains(it))
+                && ["Not linearizable", "stale"].iter().all(|it| !svg.contains(it))
+        };
         assert!(question.as_str().is_some_and(is_question), "{question}");
         page.script(&format!("{}.click();", in_picture(0, "button"))).await;
         page.until(
