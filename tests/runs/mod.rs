@@ -7,6 +7,7 @@ mod etcd;
 mod facts;
 mod fault_rules;
 mod lost_writes;
+mod one_verdict;
 mod orders;
 mod raft_client;
 mod script_display;

@@ -1,6 +1,7 @@
 //! Inconsistent answers and lost writes fail a command, unless the scenario or the sequence expects them.
 
 use anyhow::Result;
+use netsplit_scenarios::assessment::Writes;
 use netsplit_scenarios::document::expectation::{Answer, Expectation, ExpectedOutcome};
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::edit::code;
@@ -103,6 +104,5 @@ pub(crate) fn unannounced_losses<'a>(draft: &Draft, expected: &Expected, run: &'
         expected.is_lost(&write.operation)
             || anomalies::find(draft, run).iter().any(|it| is_stale_read(it, write.operation.key))
     };
-    let lost = anomalies::lost_writes(run).into_iter().map(|row| &history[row]);
-    lost.filter(|write| !is_announced(write)).collect()
+    Writes::of(run).lost().map(|(row, _)| &history[row]).filter(|write| !is_announced(write)).collect()
 }

@@ -35,7 +35,8 @@ pub struct SweepArguments {
     #[arg(long, value_name = "FILE", value_parser = table_file)]
     pub out: Option<PathBuf>,
     /// Consistency models to check the client histories against, one column each; a violation gives exit code 1, and
-    /// --judge= skips the checks [default: the protocol's own model, beside linearizable; none for a service map]
+    /// --judge= skips the checks [default: the protocol's own model and lost writes, beside linearizable; none for a
+    /// service map]
     #[arg(long, value_name = "MODELS", value_delimiter = ',', value_parser = claim)]
     pub judge: Vec<Option<Claim>>,
     /// The maximum number of steps per check, after which the verdict is unknown

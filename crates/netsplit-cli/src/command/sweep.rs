@@ -88,17 +88,24 @@ fn swept(what: &str, arguments: &SweepArguments, out: &mut dyn Write, err: &mut 
     conclude(&found, &required, &record, err)
 }
 
-/// The claims that get a column, and those of them that every seed must meet.
-fn claims(arguments: &SweepArguments, record: &RunRecord) -> (Vec<Claim>, Vec<Claim>) {
+/// What every seed must meet, apart from the protocol's properties.
+struct Required {
+    claims: Vec<Claim>,
+    keeps_writes: bool,
+}
+
+/// The claims that get a column, and what is required. Without `--judge`, that is what `run` requires.
+fn claims(arguments: &SweepArguments, record: &RunRecord) -> (Vec<Claim>, Required) {
     if !arguments.judge.is_empty() {
         let named = Vec::from_iter(arguments.judge.iter().copied().flatten());
-        return (named.clone(), named);
+        return (named.clone(), Required { claims: named, keeps_writes: false });
     }
     let own = judge::shown_claim(&record.scenario).map(|claim| Claim(claim.name()));
     let usual = (!record.scenario.has_map()).then_some(Claim("linearizable"));
     let mut columns = Vec::from_iter(usual.into_iter().chain(own));
     columns.dedup();
-    (columns, Vec::from_iter(own.filter(|_| !inconsistency::is_declared(record))))
+    let own = own.filter(|_| !inconsistency::is_declared(record));
+    (columns, Required { claims: Vec::from_iter(own), keeps_writes: own.is_some() })
 }
 
 /// The results of a sweep other than its rows.
@@ -109,6 +116,10 @@ struct SweepSummary {
     /// By claim, the first seed that violates it.
     inconsistent: BTreeMap<&'static str, u64>,
     has_given_up: bool,
+    /// The first seed that has lost a write.
+    lost_write: Option<u64>,
+    /// The first seed for which that is open.
+    open_write: Option<u64>,
     outliers: Outliers,
     shortfalls: Shortfalls,
 }
@@ -122,6 +133,8 @@ impl SweepSummary {
             self.inconsistent.entry(claim.name()).or_insert(row.seed);
         }
         self.has_given_up |= sample.verdict.has_given_up;
+        self.lost_write = self.lost_write.or(sample.verdict.has_lost_write.then_some(row.seed));
+        self.open_write = self.open_write.or(sample.verdict.may_have_lost_write.then_some(row.seed));
         self.shortfalls.add(sample);
         self.outliers.add_measured(plan, row, sample);
     }
@@ -129,20 +142,32 @@ impl SweepSummary {
 
 fn conclude(
     found: &SweepSummary,
-    required: &[Claim],
+    required: &Required,
     record: &RunRecord,
     err: &mut dyn Write,
 ) -> Result<Exit> {
     found.shortfalls.clauses().iter().try_for_each(|clause| writeln!(err, "netsplit: {clause}"))?;
-    let broken = required.iter().find_map(|claim| found.inconsistent.get_key_value(claim.0));
+    let broken = required.claims.iter().find_map(|claim| found.inconsistent.get_key_value(claim.0));
     if let Some((claim, seed)) = broken {
         writeln!(
             err,
             "netsplit: the history of seed {seed} violates the model {claim}; --judge chooses the models"
         )?;
     }
-    let is_decided = !found.unfinished && (required.is_empty() || !found.has_given_up);
-    Ok(Exit::of_run(found.violated || broken.is_some(), is_decided).with(Exit::of_settings(record)))
+    let [lost, open] =
+        [found.lost_write, found.open_write].map(|seed| seed.filter(|_| required.keeps_writes));
+    if let Some(seed) = lost {
+        writeln!(err, "netsplit: seed {seed} loses an acknowledged write; --judge= only measures")?;
+    } else if let Some(seed) = open {
+        writeln!(
+            err,
+            "netsplit: seed {seed} may have lost a write; run that seed to see why it is undecided"
+        )?;
+    }
+    let is_decided =
+        !found.unfinished && open.is_none() && (required.claims.is_empty() || !found.has_given_up);
+    let is_violated = found.violated || broken.is_some() || lost.is_some();
+    Ok(Exit::of_run(is_violated, is_decided).with(Exit::of_settings(record)))
 }
 
 /// Writes all rows, in seed order.

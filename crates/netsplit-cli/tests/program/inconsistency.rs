@@ -108,3 +108,28 @@ fn a_later_write_does_not_hide_a_loss() {
     assert_exits(0, "run -", &three_writes("500ms", &json!([{ "lost": { "at_least": 1 } }])));
     assert_exits(0, "run -", &three_writes("0ms", &json!([])));
 }
+
+/// Two writes that do not overlap, of which the later has the earlier timestamp. Nobody reads.
+fn lost_to_a_slow_clock(expect: &Value) -> String {
+    let write = |at, client, value| json!({ "at": at, "do": { "request": { "client": client, "op": { "write": { "key": 0, "value": value } } } } });
+    let setback = json!({ "at": "500ms", "do": { "clock_offset": { "node": "n2", "by": "-2s" } } });
+    let script = [setback, write("1s", "c2", 2), write("1400ms", "c1", 3)];
+    let scenario = json!({
+        "protocol": "quorum-replication", "params": { "r": 1, "w": 2, "reconciliation": "last_writer_wins" },
+        "nodes": 3, "until": "4s", "clients": [{ "home": "n2" }, { "home": "n3" }], "script": script, "expect": expect,
+    });
+    scenario.to_string()
+}
+
+#[test]
+fn a_lost_write_fails_a_sweep_as_it_fails_a_run() {
+    let unexpected = lost_to_a_slow_clock(&json!([]));
+    assert_exits(1, "run -", &unexpected);
+    let called = assert_exits(1, "sweep - --seeds 3..6", &unexpected);
+    assert!(called.err.contains("seed 3 loses an acknowledged write"), "{called:?}");
+    assert_exits(0, "sweep - --seeds 3..6 --judge=", &unexpected);
+    let expected = lost_to_a_slow_clock(&json!([{ "lost": { "at_least": 1 } }]));
+    for command in ["run -", "sweep - --seeds 3..6"] {
+        assert_exits(0, command, &expected);
+    }
+}

@@ -39,12 +39,12 @@ pub struct Probe {
 /// How a run's history is checked.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Checks {
-    /// The consistency models.
+    /// The consistency models. If there is one, the run is also checked for lost writes.
     pub claims: Vec<Claim>,
     /// The step budget for each of them.
     pub steps: u64,
     /// Whether to look for an acknowledged write that only crashed servers have.
-    pub lost_writes: bool,
+    pub only_on_crashed: bool,
 }
 
 /// A run to make.

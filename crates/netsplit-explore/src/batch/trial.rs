@@ -9,6 +9,7 @@ use netsplit_checkers::history::History;
 use netsplit_checkers::measures::Stale;
 use netsplit_checkers::model::Model;
 use netsplit_checkers::search::{self, Budget, Search};
+use netsplit_scenarios::assessment::Writes;
 use netsplit_scenarios::document::error::OpenError;
 use netsplit_scenarios::document::expectation::Answer;
 use netsplit_scenarios::measure::query::Reading;
@@ -57,8 +58,12 @@ pub struct Verdict {
     pub has_given_up: bool,
     /// Counted only if the history is checked.
     pub staleness: Staleness,
-    /// Whether an acknowledged write is only on crashed servers, if that is checked.
+    /// Whether an acknowledged write is lost, if that is checked.
     pub has_lost_write: bool,
+    /// Whether that was checked, and has remained open.
+    pub may_have_lost_write: bool,
+    /// Whether an acknowledged write is only on crashed servers, if that is checked.
+    pub has_write_only_on_crashed: bool,
 }
 
 /// How stale the reads of a history were.
@@ -155,8 +160,12 @@ impl Trial {
         self.sample.verdict.left_out = experiment::undone(&*self.run).into_iter().next().or(cut_short);
         self.measured = Some(Measurements::of(&*self.run).with_earlier_loads(take(&mut self.loads)));
         if let Some(checks) = &self.probe.checks {
-            self.sample.verdict.has_lost_write =
-                checks.lost_writes && judge::has_write_only_on_crashed(&*self.run);
+            let verdict = &mut self.sample.verdict;
+            let writes = if checks.claims.is_empty() { Writes::default() } else { Writes::of(&*self.run) };
+            verdict.has_lost_write = writes.lost().next().is_some();
+            verdict.may_have_lost_write = !verdict.has_lost_write && writes.doubt.is_some();
+            verdict.has_write_only_on_crashed =
+                checks.only_on_crashed && judge::has_write_only_on_crashed(&*self.run);
             self.history = judge::history(&*self.run, self.run.step()).map(Arc::new);
             self.sample.verdict.staleness = self.history.as_deref().map(Staleness::of).unwrap_or_default();
             if self.history.is_none() {
@@ -198,7 +207,9 @@ impl Trial {
                 }
             }
             (None, Some(history)) => {
-                self.check = Some(search::begin(claim.of(model), Arc::clone(history), Budget(checks.steps)));
+                let (sessions, budget) = (judge::sessions(&*self.run), Budget(checks.steps));
+                self.check =
+                    Some(search::begin_with(claim.of(model), Arc::clone(history), &sessions, budget));
             }
             (_, None) => {
                 self.sample.verdict.has_given_up = true;

@@ -5,6 +5,7 @@ use netsplit_checkers::history::History;
 use netsplit_checkers::measures::Stale;
 use netsplit_checkers::search::{Budget, judge_with};
 use netsplit_checkers::verdict::{Consistency, Verdict};
+use netsplit_scenarios::assessment::Writes;
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::document::expectation::{Claim, Expectation};
 use netsplit_scenarios::edit::code;
@@ -131,7 +132,7 @@ impl Judge {
                 let sentence = say!("{client} reads a value that had been overwritten.", client = row.client);
                 Some(self.met(row.returned.as_ref()?.0, sentence))
             }
-            Goal::LostWrite => self.lost_write(run, scenario, calm),
+            Goal::LostWrite => self.lost_write(run, calm),
             Goal::NoProgress => {
                 let mut late = since(run, calm + self.recovery).peekable();
                 let is_stuck = late.peek().is_some() && !late.any(is_answered);
@@ -213,11 +214,11 @@ impl Judge {
     }
 
     /// A protocol that does not report its replicas has lost a write if reads still miss it after recovery.
-    fn lost_write(&self, run: &dyn Run, scenario: &Scenario, calm: SimTime) -> Option<Met> {
+    fn lost_write(&self, run: &dyn Run, calm: SimTime) -> Option<Met> {
         let is_lost = if with_vanished_keys(run, run.replicas()).is_empty() {
             stale_reads(run, &history(run, run.step())?).any(|row| row.invoked.time >= calm + self.recovery)
         } else {
-            self.is_met(run, scenario, &Expectation::Lost { at_least: 1 })
+            Writes::of(run).lost().next().is_some()
         };
         is_lost.then(|| self.met(here(run), say!("An acknowledged write is lost.").to_owned()))
     }

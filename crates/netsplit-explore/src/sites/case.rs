@@ -148,7 +148,7 @@ impl Layout {
             checks: Some(Checks {
                 claims: Vec::new(),
                 steps: 0,
-                lost_writes: case.failure.lost_site().is_some(),
+                only_on_crashed: case.failure.lost_site().is_some(),
             }),
         };
         let (layout, own) = (self.clone(), cases.to_vec());

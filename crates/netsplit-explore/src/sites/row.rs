@@ -85,7 +85,7 @@ fn runs<'a>(tried: &'a [Tried<'_>]) -> impl Iterator<Item = (Witness, &'a PointR
     tried.iter().flat_map(|&Tried { case, point, ref exchanges }| {
         let exchange = exchanges[0];
         point.verdicts.iter().map(move |(&seed, verdict)| {
-            (Witness { case, exchange, seed, loses_write: verdict.has_lost_write }, point, verdict)
+            (Witness { case, exchange, seed, loses_write: verdict.has_write_only_on_crashed }, point, verdict)
         })
     })
 }
@@ -204,7 +204,7 @@ impl Row {
         Ok(Self {
             failure,
             stale: risk(|verdict| verdict.staleness.latest >= Some(FAILURE), stale, reads.witness),
-            lost: risk(|verdict| verdict.has_lost_write, lost, writes.witness),
+            lost: risk(|verdict| verdict.has_write_only_on_crashed, lost, writes.witness),
             runs: runs(tried).count(),
             writes,
             reads,

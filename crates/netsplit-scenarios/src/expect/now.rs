@@ -1,6 +1,5 @@
 //! Checks expectations against the state of a run at its cursor.
 
-use netsplit_checkers::lost;
 use netsplit_checkers::search::{self, Budget};
 use netsplit_sim::describe::shown_value;
 use netsplit_sim::history::{OpRow, Outcome, Value};
@@ -11,9 +10,9 @@ use netsplit_words::in_english;
 
 use super::count::count_now;
 use super::{Standing, Tally, field, log_labels};
+use crate::assessment::{Doubt, Writes};
 use crate::document::Scenario;
 use crate::document::expectation::{Answer, Claim, Expectation, ExpectedOutcome};
-use crate::registry::hidden_losses::hidden_losses;
 use crate::registry::judge;
 
 /// The actual result at the cursor if it differs from the expectation; `None` if the expectation is met. Any
@@ -155,21 +154,18 @@ fn missing_replicas(run: &dyn Run, equal: bool) -> Option<String> {
     })
 }
 
-/// Checks the number of acknowledged writes that were lost. Nothing is final until the replicas agree.
+/// Checks the number of acknowledged writes that were lost. If there are too few, says why there may be more.
 fn missing_losses(run: &dyn Run, at_least: u32) -> Option<String> {
     let replicas = judge::with_vanished_keys(run, run.replicas());
-    if replicas.is_empty() {
-        return Some("no replica that shows a value".to_owned());
-    }
-    if !judge::differing(&replicas).is_empty() {
-        return Some("replicas that disagree, so there is no final value".to_owned());
-    }
-    let Some(history) = judge::history(run, run.step()) else {
-        return Some("a history whose start was discarded".to_owned());
+    let writes = Writes::among(run, usize::MAX, &replicas);
+    let lost = writes.lost().count() as u64;
+    let why = match writes.doubt {
+        _ if lost >= u64::from(at_least.max(1)) => return None,
+        _ if replicas.is_empty() => "no replica that shows a value",
+        _ if !judge::differing(&replicas).is_empty() => "replicas that disagree, so there is no final value",
+        Some(Doubt::HistoryTooLong) => "a history whose start was discarded",
+        Some(Doubt::CannotRestart | Doubt::Stranded) => "a write that a crashed server may still bring back",
+        None => return (at_least > 0).then(|| lost.to_string()),
     };
-    let hidden = hidden_losses(run.history(), run.step(), &replicas);
-    let mut fates = lost::fates(&history, &judge::finals(&replicas), None);
-    fates.retain(|(row, fate)| fate.is_loss() && hidden.iter().all(|(other, _)| other != row));
-    let lost = (fates.len() + hidden.len()) as u64;
-    (lost < u64::from(at_least)).then(|| lost.to_string())
+    Some(why.to_owned())
 }

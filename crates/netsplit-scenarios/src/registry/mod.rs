@@ -3,7 +3,6 @@
 pub mod blind_spots;
 mod claims;
 mod gossip;
-pub mod hidden_losses;
 pub mod judge;
 pub mod labels;
 pub(crate) mod log_tables;

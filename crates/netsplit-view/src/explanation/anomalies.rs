@@ -7,6 +7,7 @@ use netsplit_checkers::lost::Fate;
 use netsplit_checkers::search::{Budget, begin_with};
 use netsplit_checkers::verdict::{Consistency, Reason};
 use netsplit_checkers::words;
+use netsplit_scenarios::assessment::{Coverage, Writes};
 use netsplit_scenarios::pausing::pause;
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::history::{OpRow, Outcome};
@@ -23,8 +24,6 @@ use super::tape::{Flight, MessageIndex};
 use crate::diagram::story::{Change, TextStyle};
 use crate::format;
 use crate::history::Account;
-use crate::history::coverage::Coverage;
-use crate::history::last_writes::LastWrites;
 use crate::stage::stale_reads::{latest_by_hand, missed_write};
 
 /// More than a search for a run has spent on the same history.
@@ -275,9 +274,8 @@ impl Case {
     }
 
     pub(super) async fn lost_write(&mut self) -> Result<Outline, Unexplained> {
-        let replicas = judge::with_vanished_keys(&*self.run, self.run.replicas());
         let rows = Coverage::of(&*self.run).rows;
-        let gone = Vec::from_iter(LastWrites::of(rows, self.end, &replicas).gone());
+        let gone = Writes::of(&*self.run).gone;
         let Some((row, fate)) =
             gone.iter().find(|(_, fate)| matches!(fate, Fate::Lost { .. })).or(gone.first())
         else {

@@ -4,13 +4,13 @@ use std::sync::Arc;
 
 use netsplit_checkers::search::{self, Budget};
 use netsplit_checkers::verdict::{Consistency, Verdict};
+use netsplit_scenarios::assessment::Coverage;
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::run::Run;
 
 use super::Account;
 use super::claims::Standing;
-use super::coverage::Coverage;
 
 /// A history and its verdict.
 pub(crate) struct CheckedHistory {

@@ -1,17 +1,12 @@
 //! Acknowledged writes that were lost. They are reported only once replicas agree, because nothing is final until then.
 
-use std::error::Error;
-
 use netsplit_checkers::history::{Outcome, Request, Row};
 use netsplit_checkers::lost::{self, Count, Fate};
+use netsplit_scenarios::assessment::{Coverage, Writes};
 use netsplit_scenarios::registry::judge;
-use netsplit_sim::describe::Replicas;
-use netsplit_sim::intervention::Intervention;
-use netsplit_sim::run::{Run, Status};
+use netsplit_sim::run::Run;
 
 use super::account::Account;
-use super::coverage::Coverage;
-use super::last_writes::LastWrites;
 
 /// The fates of acknowledged writes that are no longer present, excluding those replaced by a later write.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,14 +23,12 @@ impl Losses {
     pub fn of(run: &dyn Run, account: &Account) -> Option<Self> {
         let replicas = judge::with_vanished_keys(run, run.replicas());
         let agree = !replicas.is_empty() && judge::differing(&replicas).is_empty();
-        let Coverage { rows, is_partial, .. } = Coverage::of(run);
-        if !agree || is_partial {
+        if !agree || Coverage::of(run).is_partial {
             return None;
         }
-        let rows = &rows[..rows.len().min(account.operations().len())];
-        let lost = Vec::from_iter(LastWrites::of(rows, run.step(), &replicas).gone());
+        let Writes { gone: lost, stranded, .. } = Writes::among(run, account.operations().len(), &replicas);
         let finals = judge::finals(&replicas);
-        let (mut acknowledged, mut stand) = (0_u64, 0);
+        let (mut acknowledged, mut stand) = (0_u64, stranded.len() as u64);
         for operation in account.operations() {
             if let Request::Write(value) | Request::Cas { new: value, .. } = &operation.request
                 && let (Some((_, Outcome::Ok(_))), Some(held)) =
@@ -54,14 +47,4 @@ impl Losses {
         let told = |(row, fate): &(Row, Fate)| lost::sentence(account, &account.history, *row, *fate);
         self.lost.iter().map(told).collect()
     }
-}
-
-/// The replicas' values. One that is down has those that it would restart with.
-pub(crate) fn stored(run: &dyn Run) -> Result<Replicas, Box<dyn Error + Send + Sync>> {
-    let mut fork = run.fork();
-    for server in run.topology().servers().filter(|id| run.status(*id) == Status::Crashed) {
-        fork.intervene(Intervention::Restart(server))?;
-        fork.seek(fork.now())?;
-    }
-    Ok(fork.replicas())
 }

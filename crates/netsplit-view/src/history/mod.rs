@@ -4,7 +4,7 @@
 //! | concept | module |
 //! |---|---|
 //! | the input data | [`account`]; for a run, [`run`] |
-//! | the part of a long history that is checked | [`coverage`] |
+//! | the verdict on a part of a long history | [`coverage`] |
 //! | which of many operations and users are drawn | `crowd` |
 //! | view settings and the whole view model | here |
 //! | lanes, intervals, faults | [`lanes`], [`bars`], [`bands`] |
@@ -23,7 +23,6 @@ pub mod claims;
 pub mod coverage;
 mod crowd;
 pub mod lanes;
-pub(crate) mod last_writes;
 pub mod losses;
 pub mod naming;
 pub mod points;

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use netsplit_checkers::history::{History, Process, Time};
+use netsplit_scenarios::assessment::Coverage;
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::fault;
 use netsplit_sim::history::OpRow;
@@ -12,7 +13,6 @@ use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 
 use super::account::{Account, Fault, FaultKind, Person};
-use super::coverage::Coverage;
 use super::naming::Naming;
 use crate::format;
 use crate::stage::graph;

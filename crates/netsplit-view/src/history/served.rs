@@ -1,12 +1,12 @@
 //! The events that served an operation: all that its invocation could have influenced and that could have
 //! influenced its response.
 
+use netsplit_scenarios::assessment::Coverage;
 use netsplit_sim::event::Event;
 use netsplit_sim::history::OpRow;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
 
-use super::coverage::Coverage;
 use crate::causality::cone::{Cone, Influence};
 use crate::causality::events_by_time;
 

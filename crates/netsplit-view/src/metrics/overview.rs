@@ -1,6 +1,7 @@
 //! All figures of the Metrics panel that describe a run up to its cursor. Their numbers of requests come from
 //! `netsplit_scenarios::measure`, so they equal those of the Answers panel and need no history.
 
+use netsplit_scenarios::assessment::Coverage;
 use netsplit_scenarios::measure::{Measurements, Period, Selection, Summary, answered_and_failed};
 use netsplit_sim::time::SimTime;
 use netsplit_words::say;
@@ -11,7 +12,6 @@ use super::over_time::{AvailabilityPicture, TimeAxis};
 use super::staleness::StalenessPicture;
 use super::{Measured, availability, distribution, named, sides};
 use crate::format;
-use crate::history::coverage::Coverage;
 
 /// The figures for one run, or for two on a shared clock. Those that cannot be measured yet are `None`.
 #[derive(Clone, Debug, PartialEq)]

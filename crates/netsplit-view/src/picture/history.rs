@@ -3,6 +3,7 @@
 use netsplit_checkers::history::Time;
 use netsplit_checkers::search::Budget;
 use netsplit_checkers::verdict::Consistency;
+use netsplit_scenarios::assessment::Coverage;
 use netsplit_words::say;
 
 use crate::drawing::history as drawn;
@@ -10,7 +11,7 @@ use crate::finding::{Finding, Status};
 use crate::geometry::Point;
 use crate::history::bars::BarPicture;
 use crate::history::claims;
-use crate::history::coverage::Coverage;
+use crate::history::coverage;
 use crate::history::lanes::Lane;
 use crate::history::{self, HistoryPicture, Look};
 use crate::stage::layout::StageSize;
@@ -57,7 +58,7 @@ impl Drawn {
             None => look,
         };
         let Finding { title, status, .. } =
-            Coverage::of(subject.run).finding(&judged.account, judged.what, judged.standing());
+            coverage::finding(&Coverage::of(subject.run), &judged.account, judged.what, judged.standing());
         let broken = status == Status::Failed;
         Self { says: says(&judged, title), broken, picture: history::picture(&judged.account, &look) }
     }

@@ -13,7 +13,6 @@ use netsplit_sim::history::{Moment, OpRow};
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
-use crate::history::last_writes::LastWrites;
 use crate::stage::stale_reads::{goes_back, missed_write};
 
 /// Something that a reader must be told.
@@ -52,13 +51,6 @@ pub fn find(draft: &Draft, run: &dyn Run) -> Vec<Anomaly> {
         }
         _ => None,
     })
-}
-
-/// The rows of the acknowledged writes that have left every replica, although nothing had replaced them.
-pub fn lost_writes(run: &dyn Run) -> Vec<usize> {
-    let replicas = judge::with_vanished_keys(run, run.replicas());
-    let last = LastWrites::of(run.history(), run.step(), &replicas);
-    last.gone().filter(|(_, fate)| fate.is_loss()).map(|(row, _)| row).collect()
 }
 
 /// All anomalies of a draft, for a caller that loads checkers on demand or has less time.

@@ -4,6 +4,7 @@ use netsplit_checkers::evidence::{Answers, Doubt, Evidence, Judgement};
 use netsplit_checkers::history::{Outcome, Request, Row, Value};
 use netsplit_checkers::verdict::{Consistency, Reason, Verdict, Why, Witness};
 use netsplit_checkers::words::{self, Names};
+use netsplit_scenarios::assessment::Coverage;
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::describe::Replicas;
 use netsplit_sim::history::{Outcome as Ended, Value as Stored};
@@ -14,7 +15,6 @@ use super::{Finding, Status};
 use crate::format;
 use crate::history::Account;
 use crate::history::claims::{self, Standing};
-use crate::history::coverage::Coverage;
 use crate::stage::stale_reads;
 
 /// How far the check of a client history has got.

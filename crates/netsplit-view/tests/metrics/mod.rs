@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use netsplit_checkers::history::Time;
 use netsplit_checkers::measures::Quantile;
+use netsplit_scenarios::assessment::Coverage;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::measure::{Measurements, Period, Selection};
 use netsplit_scenarios::open::open;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
-use netsplit_view::history::coverage::Coverage;
 use netsplit_view::history::{Account, Look, picture};
 use netsplit_view::metrics::charts::{Charts, charts};
 use netsplit_view::metrics::overview::{Overview, overview};

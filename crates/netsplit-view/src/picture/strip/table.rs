@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use netsplit_scenarios::assessment::stored;
 use netsplit_sim::describe::{Replicas, Window, shown_key};
 use netsplit_sim::id::{Link, NodeId};
 use netsplit_sim::run::{Run, Status};
 use netsplit_words::say;
 
 use crate::diagram::answers;
-use crate::history::losses::stored;
 use crate::sequence::ReplayError;
 use crate::stage::held_values::{HeldValues, ValueColours};
 use crate::stage::logs::{self, Authority, Entry, Logs};

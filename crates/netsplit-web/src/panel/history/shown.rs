@@ -4,11 +4,12 @@ use netsplit_checkers::history::{Row, Time};
 use netsplit_checkers::model::Model as Objects;
 use netsplit_checkers::verdict::Consistency;
 use netsplit_checkers::words;
+use netsplit_scenarios::assessment::Coverage;
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::Step;
 use netsplit_view::format;
 use netsplit_view::history::claims::{self, Standing};
-use netsplit_view::history::coverage::Coverage;
+use netsplit_view::history::coverage;
 use netsplit_view::history::states::{Around, around};
 use netsplit_view::history::{Account, HistoryPicture, Look, picture};
 use netsplit_view::panels::inspector::Selection;
@@ -108,7 +109,7 @@ impl HistoryPanelData {
         let conclusion = chosen.and_then(|(what, _)| file?.conclusion(what));
         let verdict = chosen.map(|(what, standing)| {
             let mut finding = match &part {
-                Some(part) => part.finding(&account, what, standing),
+                Some(part) => coverage::finding(part, &account, what, standing),
                 None => claims::finding(&account, what, standing),
             };
             // Unlike a run, a file gets no further answers.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use netsplit_checkers::verdict::Consistency;
 use netsplit_parts::Missing;
+use netsplit_scenarios::assessment::Coverage;
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::registry::judge;
@@ -12,7 +13,6 @@ use netsplit_sim::id::Step;
 use netsplit_sim::run::Run;
 use netsplit_view::history::Account;
 use netsplit_view::history::claims::Standing;
-use netsplit_view::history::coverage::Coverage;
 use netsplit_view::summary::{HistoryCheck, Summary};
 
 use super::fingerprint::HistoryFingerprint;

@@ -19,7 +19,7 @@ struct KeyWrites {
 }
 
 /// The hidden losses as known after `step`, when the servers hold `replicas`. They are ordered by key.
-pub fn hidden_losses(rows: &[OpRow], step: Step, replicas: &Replicas) -> Vec<(Row, Fate)> {
+pub(super) fn hidden_losses(rows: &[OpRow], step: Step, replicas: &Replicas) -> Vec<(Row, Fate)> {
     if rows.iter().all(|row| row.replaces.is_none()) {
         return Vec::new();
     }

@@ -5,18 +5,19 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_checkers::history::{History, Row};
 use netsplit_checkers::lost::{self, Fate, Finals};
-use netsplit_scenarios::registry::hidden_losses::hidden_losses;
-use netsplit_scenarios::registry::judge;
 use netsplit_sim::describe::Replicas;
 use netsplit_sim::history::{Function, OpRow, Outcome, Value};
 use netsplit_sim::id::Step;
 use netsplit_sim::time::SimTime;
 
+use super::hidden_losses::hidden_losses;
+use crate::registry::judge;
+
 /// A history of this length is taken whole, so that a cause can also be traced through other keys.
 const SHORT: usize = 200;
 
 /// An excerpt of a run's history, for the keys on which the replicas agree and that lack one of their last writes.
-pub(crate) struct LastWrites {
+pub(super) struct LastWrites {
     history: History,
     /// The position of each of its operations in the whole history.
     rows: Vec<Row>,
@@ -53,7 +54,7 @@ impl Tail<'_> {
 }
 
 impl LastWrites {
-    pub(crate) fn of(rows: &[OpRow], step: Step, replicas: &Replicas) -> Self {
+    pub(super) fn of(rows: &[OpRow], step: Step, replicas: &Replicas) -> Self {
         let mut tails = BTreeMap::from_iter(replicas.iter().filter_map(|(key, all)| {
             let held = all.values().next().filter(|first| all.values().all(|other| other == *first))?;
             Some((*key, Tail { held, ..Tail::default() }))
@@ -83,7 +84,7 @@ impl LastWrites {
     }
 
     /// The writes that are lost or have lost a tie, by their rows in the whole history.
-    pub(crate) fn gone(&self) -> impl Iterator<Item = (Row, Fate)> {
+    pub(super) fn gone(&self) -> impl Iterator<Item = (Row, Fate)> {
         let fates = lost::fates(&self.history, &self.finals, None);
         let mut gone = Vec::from_iter(fates.into_iter().filter_map(|(row, fate)| {
             let fate = match fate {

@@ -1,0 +1,112 @@
+//! The rule for a lost write.
+//!
+//! An acknowledged write is lost if the replicas of its key agree on another value, and no later or concurrent write
+//! explains that. It is not lost while a crashed server may still bring it back. A later write does not undo a loss.
+
+use std::collections::BTreeMap;
+use std::error::Error;
+
+use netsplit_checkers::history::Row;
+use netsplit_checkers::lost::Fate;
+use netsplit_sim::describe::Replicas;
+use netsplit_sim::history::{OpRow, Value};
+use netsplit_sim::intervention::Intervention;
+use netsplit_sim::run::{Run, Status};
+
+use super::Coverage;
+use super::last_writes::LastWrites;
+use crate::registry::judge;
+
+/// The acknowledged writes that no running replica has, although no later write has replaced them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Writes {
+    /// Those that are lost, or have lost to a concurrent write, by their rows in the history.
+    pub gone: Vec<(Row, Fate)>,
+    /// The rows of those that a crashed server may still bring back.
+    pub stranded: Vec<Row>,
+    /// Why a write that is not `gone` may be lost all the same.
+    pub doubt: Option<Doubt>,
+}
+
+/// Why it is open whether a write is lost.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Doubt {
+    /// The run has evicted operations.
+    HistoryTooLong,
+    /// What the crashed servers have cannot be found out.
+    CannotRestart,
+    /// A write is only on the disk of a crashed server.
+    Stranded,
+}
+
+impl Writes {
+    /// Those at the cursor. There are none if the protocol does not show its replicas.
+    pub fn of(run: &dyn Run) -> Self {
+        let replicas = judge::with_vanished_keys(run, run.replicas());
+        Self::among(run, usize::MAX, &replicas)
+    }
+
+    /// The same among the first `count` operations, for a caller that has the
+    /// [replicas](judge::with_vanished_keys) already.
+    pub fn among(run: &dyn Run, count: usize, replicas: &Replicas) -> Self {
+        let Coverage { rows, is_partial, .. } = Coverage::of(run);
+        if replicas.is_empty() {
+            return Self::default();
+        }
+        if is_partial {
+            return Self { doubt: Some(Doubt::HistoryTooLong), ..Self::default() };
+        }
+        let rows = &rows[..rows.len().min(count)];
+        let gone = LastWrites::of(rows, run.step(), replicas).gone().collect();
+        let mut writes = Self { gone, ..Self::default() };
+        if writes.lost().next().is_some() {
+            writes.set_stranded_aside(rows, returning(run).as_ref());
+        }
+        writes
+    }
+
+    /// The lost ones.
+    pub fn lost(&self) -> impl Iterator<Item = (Row, Fate)> {
+        self.gone.iter().copied().filter(|(_, fate)| fate.is_loss())
+    }
+
+    /// Without knowledge of what is `returning`, any write may.
+    fn set_stranded_aside(&mut self, rows: &[OpRow], returning: Option<&Replicas>) {
+        let may_return = |(row, fate): &mut (Row, Fate)| {
+            let write = rows[*row].operation;
+            let has_it = |replicas: &Replicas| {
+                let mut held = replicas.get(&write.key).into_iter().flat_map(BTreeMap::values).flatten();
+                held.any(|number| Value::Number(*number) == write.value)
+            };
+            matches!(fate, Fate::Lost { .. }) && returning.is_none_or(has_it)
+        };
+        self.stranded = self.gone.extract_if(.., may_return).map(|(row, _)| row).collect();
+        let doubt = if returning.is_some() { Doubt::Stranded } else { Doubt::CannotRestart };
+        self.doubt = (!self.stranded.is_empty()).then_some(doubt);
+    }
+}
+
+/// The values that may return with the crashed servers. After a failover none do, since the new leader's values prevail.
+fn returning(run: &dyn Run) -> Option<Replicas> {
+    let is_crashed = |id| run.status(id) == Status::Crashed;
+    let has_taken_over = |id| {
+        let role = run.roles(id).last().filter(|_| !is_crashed(id));
+        role.is_some_and(|(_, role)| run.facts().is_leader(*role))
+    };
+    let servers = || run.topology().servers();
+    if servers().any(is_crashed) && !servers().any(has_taken_over) {
+        stored(run).ok()
+    } else {
+        Some(Replicas::new())
+    }
+}
+
+/// The replicas' values. One that is down has those that it would restart with.
+pub fn stored(run: &dyn Run) -> Result<Replicas, Box<dyn Error + Send + Sync>> {
+    let mut fork = run.fork();
+    for server in run.topology().servers().filter(|id| run.status(*id) == Status::Crashed) {
+        fork.intervene(Intervention::Restart(server))?;
+        fork.seek(fork.now())?;
+    }
+    Ok(fork.replicas())
+}
