@@ -293,10 +293,12 @@ pub(super) async fn console_errors(client: &Client) -> Vec<String> {
     let log = client.issue_cmd(Extra::Console).await.expect("the console can be read");
     let entries = log.as_array().expect("the console is a list");
     let errors = entries.iter().filter(|entry| entry["level"] == "SEVERE");
-    // Leaving a page aborts the parts that it is loading, which the loader of wasm-split logs.
+    // Leaving a page aborts the parts that it is loading, which the loader of wasm-split logs. An aborted manifest
+    // is logged as an empty one.
     let is_abort = |message: &str| {
         message.contains("/page.js ")
             && ["loading was aborted", "Failed to fetch"].iter().any(|why| message.contains(why))
+            || message.ends_with("/manifest.webmanifest 0 Manifest: Line: 1, column: 1, Syntax error.")
     };
     errors
         .filter_map(|entry| entry["message"].as_str())

@@ -227,3 +227,10 @@ fn update(site: &Site, rest: Rest) {
         fs::write(site.file("index.html"), edition).expect("target/ can be written to");
     }
 }
+
+/// The stories cannot tell an unreadable manifest from one whose download was aborted.
+#[test]
+fn the_manifest_is_json() {
+    let text = std::fs::read_to_string(crate::harness::dist().join("manifest.webmanifest")).unwrap();
+    assert!(serde_json::from_str::<serde_json::Value>(&text).unwrap()["start_url"].is_string());
+}

@@ -36,6 +36,7 @@ async fn work_outlives_a_reload_and_gets_the_same_marks_on_the_page_and_the_comm
         predict(&page, "One").await;
         meet_first_goal(&page).await;
         answer(&page, "Mine.").await;
+        page.until("it is stored", "Object.values(localStorage).some((it) => it.includes('Mine.'))").await;
         page.client().refresh().await.expect("it reloads");
         page.until("the work is back", &format!("{ANSWER}?.value === 'Mine.' && all('.goal.met').length"))
             .await;
