@@ -1,5 +1,5 @@
-//! Findings about a run at its cursor, without words. The page, the commands, expectations and searches all ask here, so
-//! that they agree.
+//! Findings about a run at its cursor, without words: which writes are lost, and how much of the history can be checked.
+//! The summary, a scenario's expectations, searches and sweeps ask here, so that they agree.
 
 mod coverage;
 mod hidden_losses;

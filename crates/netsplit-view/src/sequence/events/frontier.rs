@@ -1,7 +1,7 @@
 //! The height at which a cut passes each lane.
 //!
-//! A cut is as level as its events allow, since a steep one runs through their words. It passes below the messages of
-//! its past and above those of its future, so that only a message in transit crosses it.
+//! A cut is as level as its events allow, since a steep one runs through their words. Where it can, it passes below the
+//! messages of its past and above those of its future, so that only a message in transit crosses it.
 
 use netsplit_scenarios::sequence::transcript::messages::{
     Cut, Event, EventId, Execution, Fate, Message, ProcessId,

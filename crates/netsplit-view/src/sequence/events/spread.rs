@@ -1,4 +1,4 @@
-//! Moves events down until no line runs through any words.
+//! A bounded search that moves events down, so that as few lines as possible run through words.
 
 use netsplit_scenarios::sequence::transcript::messages::Execution;
 
