@@ -291,6 +291,13 @@ fn a_refusal_names_its_line_and_quotes_no_answer() {
             "an answer to line 5",
         ),
         ("raft 3; show question; \"Donnez le chef.\"; S1 is elected; expect S1 leads", 3, "“Task:”"),
+        ("raft 3; \"Your job is to find the leader.\"; S1 is elected; expect S1 leads", 2, "“Task:”"),
+        ("raft 3; \"Who is elected?\"; S1 crashes; S2 is elected", 4, "the task above"),
+        (
+            "paxos 3; \"Determine which value S2 must propose.\"; S1 prepares; S1 proposes X; S2 prepares; S2 proposes X; expect X is chosen",
+            6,
+            "the task above",
+        ),
         ("raft 3; \"Who wins? S1 is up.\"; S1 stands; who can be elected?", 2, "“Task:”"),
         (
             "paxos 3; S1 prepares; \"State the value.\"; S1 proposes X; expect X is chosen",

@@ -9,16 +9,32 @@ pub(super) fn first_spoiler(lines: &[Line]) -> Option<[&Line; 2]> {
     setup.find_map(|(place, line)| Some([line, lines[..place].iter().rfind(|above| answers(line, above))?]))
 }
 
-/// The first line below the last task that could be its answer: an election, or an action of a script. The protocol
-/// decides whether those can happen, whereas a request or a fault is always possible.
-pub(super) fn first_decision_below(lines: &[Line], task: usize) -> Option<&Line> {
+/// The lines below the last task that could be its answer: an election, or an action of a script. The protocol decides
+/// whether those can happen, whereas a request or a fault is always possible.
+pub(super) fn decisions_below(lines: &[Line], task: usize) -> impl Iterator<Item = &Line> {
     let is_decided = |line: &&Line| match line.action {
         Action::Form(form, _) => form.own.is_some() || form.clauses == Clauses::Voters,
         _ => false,
     };
-    let below_tasks =
-        lines.rsplit(|line| line.number <= task || line.kind() == Some(Kind::Question)).next()?;
-    below_tasks.iter().filter(|line| !line.is_inquiry()).find(is_decided)
+    let mut parts = lines.rsplit(move |line| line.number <= task || line.kind() == Some(Kind::Question));
+    parts.next().unwrap_or_default().iter().filter(|line| !line.is_inquiry()).filter(is_decided)
+}
+
+/// A title stands above the whole setup, so only a decision that it speaks of could be its answer. The title has the
+/// verb of that line, and either its subject or no server at all. In the second case, the line ends the setup.
+pub(super) fn decision_in_title<'a>(plan: &'a Plan, title: &str) -> Option<&'a Line> {
+    let words = || title.split(|letter: char| !letter.is_alphanumeric());
+    let has = |name: &str| words().any(|word| word.eq_ignore_ascii_case(name));
+    let last = plan.lines.iter().rfind(|line| !line.is_inquiry()).map(|line| line.number);
+    decisions_below(&plan.lines, plan.system_end).find(|line| {
+        let mut own = line.text.split([' ', ',']).filter(|word| *word != "is");
+        let (subject, verb) = (own.next().unwrap_or_default(), own.next().unwrap_or_default());
+        let stem = verb.trim_end_matches(['s', 'd']).trim_end_matches('e');
+        let has_verb =
+            words().any(|word| word.get(..stem.len()).is_some_and(|it| it.eq_ignore_ascii_case(stem)));
+        has_verb
+            && (has(subject) || Some(line.number) == last && !plan.names.servers.iter().any(|name| has(name)))
+    })
 }
 
 /// A line of the setup cannot be hidden, and says that it can happen. So `S2 is elected` answers

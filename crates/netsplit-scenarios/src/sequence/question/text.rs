@@ -35,10 +35,11 @@ pub(in crate::sequence) fn text(draft: &Draft) -> Result<String, Mistake> {
     let whole = clean(draft.text());
     let (written, code) = code::split(&whole);
     let prose = prose(draft, written);
-    let last_task = prose.iter().rfind(|it| it.is_given).map(|it| it.number);
+    let task = prose.iter().rfind(|it| it.is_given);
+    let last_task = task.map(|it| it.number);
     let has_own_task = last_task.is_some() || plan.lines.iter().any(|it| it.kind() == Some(Kind::Question));
     prose.iter().filter(|it| !it.is_given).try_for_each(|it| check_hidden(draft, it, has_own_task))?;
-    let end = end_of_setup(draft, last_task, has_own_task)?;
+    let end = end_of_setup(draft, task, has_own_task)?;
 
     let given = |(number, line)| given_part(plan, &prose, number, line, end).to_owned();
     let mut lines = Vec::from_iter((1..).zip(written.split('\n')).map(given));
@@ -78,9 +79,9 @@ fn last_inquiry(plan: &Plan) -> Option<usize> {
 fn check_hidden(draft: &Draft, prose: &Prose<'_>, has_own_task: bool) -> Result<(), Mistake> {
     let (plan, &Prose { number, text, .. }) = (draft.plan(), prose);
     let is_of_answer = inquiry_at(plan, number).is_some();
-    // A heading has no full stop, so this may be an instruction in a language that is not known here.
-    let is_doubtful_title =
-        number <= plan.system_end && draft.show().is_question && text.ends_with(['.', '!']);
+    // A heading has no full stop, so this may be an instruction in words that are not known here.
+    let is_sentence = text.ends_with(['.', '!']) && (draft.show().is_question || text.contains(' '));
+    let is_doubtful_title = number <= plan.system_end && is_sentence;
     let is_only_candidate = !has_own_task && (is_doubtful_title || last_inquiry(plan).is_none());
     let problem = if is_of_answer && has_task(text) && !has_own_task {
         say!("a question leaves out the captions below an answer; move this task above that line")
@@ -96,14 +97,16 @@ fn check_hidden(draft: &Draft, prose: &Prose<'_>, has_own_task: bool) -> Result<
 }
 
 /// The number of the last line that students get. What follows belongs to the solution.
-fn end_of_setup(draft: &Draft, last_task: Option<usize>, has_own_task: bool) -> Result<usize, Mistake> {
-    let plan = draft.plan();
+fn end_of_setup(draft: &Draft, task: Option<&Prose<'_>>, has_own_task: bool) -> Result<usize, Mistake> {
+    let (plan, last_task) = (draft.plan(), task.map(|it| it.number));
     let has_chosen = draft.show().about_line.is_some();
     // In a transcript, a later line can still delay earlier messages.
     let last = last_inquiry(plan).filter(|_| draft.transcript().is_none() && !has_chosen);
     let end = last.map_or(usize::MAX, |last| last.max(last_task.unwrap_or(0)));
-    let caption = last_task.filter(|number| *number > plan.system_end && !has_chosen);
-    let decision = caption.and_then(|number| hidden::first_decision_below(&plan.lines, number));
+    let decision = task.filter(|_| !has_chosen).and_then(|task| match task.number > plan.system_end {
+        true => hidden::decisions_below(&plan.lines, task.number).next(),
+        false => hidden::decision_in_title(plan, task.text),
+    });
     if let Some(line) = decision.filter(|line| line.number <= end) {
         let problem = say!(
             "this line could answer the task above it; end the figure above this line, or move the task below it"
