@@ -283,3 +283,35 @@ fn sources(folder: &Path) -> Vec<(String, String)> {
     }
     found
 }
+
+#[test]
+fn only_the_assessment_calls_the_checkers() {
+    const CALLS: [&str; 7] = [
+        "search::begin",
+        "search::judge",
+        "begin_with(claim",
+        "judge_with",
+        "begin_linearizable",
+        "begin_regular",
+        "lost::fates",
+    ];
+    // A typed history is no run, and is checked against models of its own.
+    const ALLOWED: [&str; 3] =
+        ["netsplit-checkers/", "netsplit-scenarios/src/assessment/", "sequence/transcript/history/"];
+    let all = sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates"));
+    let mut callers = Vec::new();
+    for (path, text) in all.iter().filter(|(path, _)| path.contains("/src/")) {
+        let code = text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
+        let imports =
+            code.split("netsplit_checkers::search::{").skip(1).filter_map(|rest| rest.split('}').next());
+        let names = Vec::from_iter(imports.flat_map(|list| list.split(',')).map(str::trim));
+        if CALLS.iter().any(|call| code.contains(call))
+            || names.iter().any(|name| ["begin", "judge"].contains(name))
+        {
+            callers.push(path);
+        }
+    }
+    assert!(callers.iter().any(|path| path.ends_with("assessment/clients.rs")));
+    callers.retain(|path| !ALLOWED.iter().any(|allowed| path.contains(allowed)));
+    assert!(callers.is_empty(), "{callers:?}");
+}

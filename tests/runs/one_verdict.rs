@@ -1,13 +1,18 @@
-//! Generated runs are judged by the summary, by expectations and by a sweep, and all must agree.
+//! Generated runs are judged by the summary, the page, expectations and the commands, and all must agree.
+
+use std::path::Path;
+use std::{fs, io};
 
 use netsplit_checkers::search::Budget;
+use netsplit_cli::Exit;
 use netsplit_explore::sweep::{Plan, Row};
 use netsplit_scenarios::document::expectation::{Answer, Claim, Expectation};
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::expect::{Tally, missing_now};
 use netsplit_scenarios::registry::judge;
 use netsplit_seeds::{at_least, scaled};
-use netsplit_view::summary::{Status, Summary};
-use rayon::prelude::{IntoParallelIterator, ParallelIterator};
+use netsplit_view::summary::{Finding, Status, Summary};
+use netsplit_web::state::judging::LiveResults;
 use serde_json::{Value, json};
 
 use super::availability::finished;
@@ -54,7 +59,7 @@ struct Findings {
     has_lost_write: bool,
 }
 
-/// Returns them, and whether a loss is undecided.
+/// Returns them, and whether a write is only on a crashed server.
 fn agreed_findings(document: &Value) -> (Findings, bool) {
     let (record, run) = finished(document);
     let claim = Claim(judge::shown_claim(&record.scenario).unwrap().name());
@@ -76,25 +81,72 @@ fn agreed_findings(document: &Value) -> (Findings, bool) {
     let plan = Plan::new(&record, &[claim], Budget::USUAL).unwrap();
     let verdict = Row::measured(&plan, record.scenario.seed, &[]).unwrap().1.verdict;
     let swept = Findings {
-        is_inconsistent: verdict.claims == [Answer::Violation],
+        is_inconsistent: verdict.claims == [(claim.0.to_owned(), Answer::Violation)],
         has_lost_write: verdict.has_lost_write,
     };
-    let is_open = has("lost-writes", Status::NotChecked);
-    assert_eq!((swept, verdict.may_have_lost_write), (shown, is_open), "the sweep of {document}");
-    (shown, is_open)
+    assert_eq!(swept, shown, "the sweep of {document}");
+
+    let mut live = LiveResults::default();
+    live.ask(vec![judge::shown_claim(&record.scenario).unwrap()]);
+    assert!(!live.follow(&*run, false, &|| true).pending);
+    let failures = |findings: &[Finding]| {
+        Vec::from_iter(findings.iter().filter(|it| it.status == Status::Failed).map(|it| it.title.clone()))
+    };
+    assert_eq!(
+        failures(&live.summary(&*run, &record).correctness.findings),
+        failures(&findings),
+        "the page of {document}"
+    );
+
+    let has_failed = !failures(&findings).is_empty();
+    let (seed, until) = (record.scenario.seed, document["until"].as_str().unwrap());
+    for (command, fails) in [
+        ("run".to_owned(), has_failed),
+        (format!("sweep --seeds {seed}..{}", seed + 1), has_failed),
+        (
+            format!(
+                "sweep --seeds {seed}..{} --until {until} --vary /clocks/0/drift=0 --measure failed",
+                seed + 1
+            ),
+            has_failed,
+        ),
+        (format!("ask --until {until}"), has_failed),
+        (format!("check --consistency {}", claim.0), shown.is_inconsistent),
+    ] {
+        let (exit, errors) = exit_of(&command, &record);
+        assert_eq!(exit == Exit::Violated, fails, "`{command}` of {document}: {errors}");
+        assert_ne!(exit, Exit::BadUsage, "`{command}` of {document}: {errors}");
+    }
+    (shown, has("lost-writes", Status::NotChecked))
+}
+
+fn exit_of(command: &str, record: &RunRecord) -> (Exit, String) {
+    let name = format!("one-verdict-{}-{}.json", record.scenario.nodes, record.scenario.seed);
+    let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    fs::write(&file, record.to_json()).unwrap();
+    let words = ["netsplit"].into_iter().chain(command.split(' ')).chain(file.to_str()).map(str::to_owned);
+    let mut errors = Vec::new();
+    (
+        netsplit_cli::run(Vec::from_iter(words), &mut io::sink(), &mut errors),
+        String::from_utf8_lossy_owned(errors),
+    )
 }
 
 #[test]
-fn the_summary_the_expectations_and_a_sweep_agree() {
-    let seeds = (0..scaled(2_000).max(at_least(600))).into_par_iter();
-    let all: Vec<_> = seeds.map(|seed| agreed_findings(&document(seed))).collect();
+fn the_summary_the_page_the_expectations_and_the_commands_agree() {
+    // The commands use all cores themselves.
+    let all =
+        Vec::from_iter((0..scaled(2_000).max(at_least(300))).map(|seed| agreed_findings(&document(seed))));
     let count = |counts: fn(&(Findings, bool)) -> bool| all.iter().filter(|it| counts(it)).count();
     let [inconsistent, lost, open] = [
         count(|(it, _)| it.is_inconsistent),
         count(|(it, _)| it.has_lost_write),
         count(|(_, is_open)| *is_open),
     ];
-    println!("of {} runs, {inconsistent} are inconsistent, {lost} lose a write, and {open} may", all.len());
+    println!(
+        "of {} runs, {inconsistent} are inconsistent, {lost} lose a write, and {open} strand one",
+        all.len()
+    );
     assert!(inconsistent > all.len() / 10 && lost > all.len() / 50 && open > 0);
 }
 
@@ -105,7 +157,7 @@ fn all_know_which_client_goes_on_after_a_timeout() {
     let (read, write) =
         (json!({ "read": { "key": 0 } }), |value| json!({ "write": { "key": 0, "value": value } }));
     let (findings, _) = agreed_findings(&json!({
-        "protocol": "register", "params": { "design": "ap", "reconcile": "siblings" }, "nodes": 2, "until": "4s",
+        "protocol": "register", "params": { "design": "ap", "reconcile": "siblings" }, "nodes": 2, "until": "4s", "clocks": [{ "node": "n2" }],
         "clients": [{ "home": "n1" }, { "home": "n2" }],
         "script": [
             { "at": "100ms", "do": { "wall": { "id": 1, "cuts": ["n1,c1|n2,c2"] } } },

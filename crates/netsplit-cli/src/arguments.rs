@@ -6,6 +6,7 @@ mod check_solution;
 mod export;
 mod fault;
 mod find;
+mod judge;
 mod pbs;
 mod picture;
 mod queues;

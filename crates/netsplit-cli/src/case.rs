@@ -7,11 +7,11 @@ use anyhow::{Context, Result, bail, ensure};
 use netsplit_checkers::history::{History, Row};
 use netsplit_checkers::lost::Count;
 use netsplit_checkers::model::Model;
-use netsplit_checkers::session::Sessions;
 use netsplit_formats::history::alternatives::Alternatives;
 use netsplit_formats::history::initial::Initial;
 use netsplit_formats::history::reading::Reading;
 use netsplit_formats::history::{self, Band, Clock, ExportHistory, Imported, Lines, Names};
+use netsplit_scenarios::assessment::ClientHistory;
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::run::Run;
@@ -27,8 +27,8 @@ pub(crate) struct Case {
     pub(crate) account: Account,
     /// The names of keys and processes in files.
     names: Names,
-    /// Which client each process belongs to.
-    pub(crate) sessions: Sessions,
+    /// The clients, whose history may be more than that of the account.
+    pub(crate) clients: ClientHistory,
     /// The faults that were injected.
     bands: Vec<Band>,
     /// The location of each operation in the file; empty for a run.
@@ -72,9 +72,9 @@ impl Case {
         let Imported { names, bands, lines, .. } = imported;
         Ok(Self {
             title: title.to_owned(),
+            clients: ClientHistory::of_file(Arc::clone(&account.history)),
             account,
             names,
-            sessions: Sessions::default(),
             bands,
             lines,
             remarks,
@@ -104,10 +104,10 @@ impl Case {
             bail!("operation {} of this run is not supported by the model {}", row + 1, model.name());
         }
         let names = Names::of_run(&history);
-        let account = Account::of_run(run, Arc::new(history));
+        let clients = ClientHistory::whole(run, history);
+        let account = Account::of_run(run, Arc::clone(&clients.history));
         let band = |fault: &Fault| Band { label: fault.label.clone(), from: fault.from, to: fault.to };
         let bands = account.faults.iter().map(band).collect();
-        let sessions = judge::sessions(run);
         let losses = Losses::of(run, &account).map_or_else(Vec::new, |losses| {
             let count = [losses.count.sentence()].into_iter().filter(|_| losses.count != Count::default());
             count.chain(losses.told(&account)).collect()
@@ -116,7 +116,7 @@ impl Case {
             title: title.to_owned(),
             account,
             names,
-            sessions,
+            clients,
             bands,
             lines: Vec::new(),
             remarks: Vec::new(),

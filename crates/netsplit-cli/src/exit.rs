@@ -29,11 +29,7 @@ pub enum Exit {
 impl Exit {
     /// The exit status for a verdict.
     pub(crate) fn of(judgement: Judgement) -> Self {
-        match judgement {
-            Judgement::Pass(_) => Self::Fine,
-            Judgement::Inconclusive(_) => Self::NotAsExpected,
-            Judgement::Fail => Self::Violated,
-        }
+        Self::of_result(judgement == Judgement::Fail, judgement.is_pass())
     }
 
     /// Combines two statuses. A violation takes precedence.
@@ -47,7 +43,7 @@ impl Exit {
 
     /// No verdict is a success if its run has ignored a setting. Opening the run has named that setting.
     pub(crate) fn of_settings(record: &RunRecord) -> Self {
-        Self::of_run(false, warnings::ignored(record).is_empty())
+        Self::of_result(false, warnings::ignored(record).is_empty())
     }
 
     /// No verdict is a success if there is a doubt about its design. Reports the doubt if it changes the status.
@@ -57,9 +53,9 @@ impl Exit {
         Ok(Self::NotAsExpected)
     }
 
-    /// The exit status for a run. A violation takes precedence.
-    pub(crate) fn of_run(violated: bool, as_expected: bool) -> Self {
-        match (violated, as_expected) {
+    /// The one rule that turns a result into an exit status. A failure stands even if something else is undecided.
+    pub(crate) fn of_result(has_failed: bool, is_decided: bool) -> Self {
+        match (has_failed, is_decided) {
             (true, _) => Self::Violated,
             (false, true) => Self::Fine,
             (false, false) => Self::NotAsExpected,

@@ -44,7 +44,7 @@ pub(crate) fn of_run(record: &RunRecord, run: &dyn Run, summary: &Summary) -> Re
         }
         None => !with(Status::Failed).all(|finding| expects_answer(record, run, finding)),
     };
-    Ok(Exit::of_run(is_violated, with(Status::NotChecked).next().is_none()))
+    Ok(Exit::of_result(is_violated, with(Status::NotChecked).next().is_none()))
 }
 
 /// Whether the scenario expects the very value with which the history becomes inconsistent.

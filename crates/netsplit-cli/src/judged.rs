@@ -6,7 +6,7 @@ use std::sync::Arc;
 use netsplit_checkers::evidence::{Doubt, Judgement};
 use netsplit_checkers::history::{History, Row};
 use netsplit_checkers::model::Model;
-use netsplit_checkers::search::{Budget, begin_with};
+use netsplit_checkers::search::Budget;
 use netsplit_checkers::verdict::{Consistency, Verdict, Witness};
 use netsplit_checkers::words;
 use netsplit_formats::history::alternatives::Conclusion;
@@ -47,7 +47,7 @@ impl<'a> CheckedClaim<'a> {
             None => Arc::clone(&case.account.history),
         };
         let mut verdict = search(case, claim, &history, budget);
-        let judgement = Judgement::of_claim(claim, &history, &case.sessions, &verdict);
+        let judgement = Judgement::of_claim(claim, &history, &case.clients.sessions, &verdict);
         let mut conclusion = case.alternatives.conclusion(judgement, &history, &verdict);
         for check in case.alternatives.cross_checks(claim, &history, &verdict) {
             conclusion.add(&check, &search(case, check.claim, &check.history, budget));
@@ -178,7 +178,7 @@ impl<'a> CheckedClaim<'a> {
 /// Runs a search in slices so that it can report progress.
 fn search(case: &Case, claim: Consistency, history: &Arc<History>, budget: Budget) -> Verdict {
     const SLICE: u64 = 100_000;
-    let mut search = begin_with(claim, Arc::clone(history), &case.sessions, budget);
+    let mut search = case.clients.with(Arc::clone(history)).begin(claim, budget);
     let mut progress = Progress::begin();
     let mut done = 0;
     loop {

@@ -63,7 +63,7 @@ pub(crate) fn run(arguments: &RunArguments, draft: &Draft, out: &mut dyn Write) 
         }
         sequence_report::write_link(record, out)?;
     }
-    Ok(Exit::of_run(is_surprise(draft)?, lines.iter().all(|line| line.verdict == Verdict::Holds)))
+    Ok(Exit::of_result(is_surprise(draft)?, lines.iter().all(|line| line.verdict == Verdict::Holds)))
 }
 
 /// Whether a typed history fails the default model of `check`, although no line says what to expect of it.
@@ -91,7 +91,7 @@ pub(crate) fn check(arguments: &CheckArguments, draft: &Draft, out: &mut dyn Wri
     } else {
         write_history(history, &findings, out)?;
     }
-    let exit = |finding: &&Finding| Exit::of_run(finding.holds == Some(false), finding.holds.is_some());
+    let exit = |finding: &&Finding| Exit::of_result(finding.holds == Some(false), finding.holds.is_some());
     Ok(findings.iter().map(exit).fold(Exit::Fine, Exit::with))
 }
 

@@ -8,7 +8,7 @@
 //! | [`subject`] | what an explanation is about |
 //! | [`document`] | scenarios and run records, their JSON form and their limits |
 //! | [`registry`] | the protocols, and what each claims and tolerates |
-//! | [`assessment`] | findings about a run, without words: which writes are lost, and how much can be checked |
+//! | [`assessment`] | findings about a run, without words: its consistency, its lost writes and its stale reads |
 //! | [`open`] | validating a record, and starting its run |
 //! | [`faults`] | random faults, a crash during a broadcast, and a fault together with its end |
 //! | [`measure`] | latency, goodput, outage and recovery, of one run and over seeds |

@@ -6,13 +6,10 @@
 //! module pulls it back in; `cargo xtask size` detects this. Put a new part into an existing split: code
 //! shared by several splits gets a file for each combination of them.
 
-use std::sync::Arc;
-
-use netsplit_checkers::history::History;
-use netsplit_checkers::search::{self, Budget, Search};
-use netsplit_checkers::session::Sessions;
+use netsplit_checkers::search::{Budget, Search};
 use netsplit_checkers::verdict::Consistency;
 use netsplit_parts::{AnyPart, LazyPart, Missing, lazy};
+use netsplit_scenarios::assessment::ClientHistory;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::exercise::Exercise;
 use netsplit_scenarios::input::needs;
@@ -59,7 +56,7 @@ use crate::{dialog, files, stage};
 /// Draws the content of a panel.
 type Panel = fn(&DetailsProps) -> Html;
 /// Begins the check of a history, if its checker has loaded.
-type BeginCheck = fn(Consistency, Arc<History>, &Sessions, Budget) -> Option<Box<dyn Search>>;
+type BeginCheck = fn(&ClientHistory, Consistency, Budget) -> Option<Box<dyn Search>>;
 /// Returns whether time-sliced work may continue.
 type GoesOn<'a> = &'a dyn Fn() -> bool;
 
@@ -165,7 +162,7 @@ parts! {
 
     /// The consistency models that no lab shows, and what may need any of them: a file, and the outcome of a branch.
     ALL_CHECKERS: AllCheckers = all_checkers in dialogs {
-        begin: fn(Consistency, Arc<History>, &Sessions, Budget) -> Box<dyn Search> = search::begin_with,
+        begin: fn(&ClientHistory, Consistency, Budget) -> Box<dyn Search> = ClientHistory::begin,
         search_import: fn(&mut Import, GoesOn<'_>) -> Searched = Import::search,
         outcome: fn(&dyn Run, &RunRecord) -> summary::Finding = summary::outcome,
     }

@@ -1,5 +1,6 @@
 //! Arguments of `netsplit ask`.
 
+use super::judge::JudgeArguments;
 use std::path::PathBuf;
 
 use clap::Args;
@@ -41,6 +42,9 @@ pub struct AskArguments {
     /// Exit with 1 unless a measure meets a threshold, such as 'p99<50ms' or 'failed<=0.1%'; may be repeated
     #[arg(long, value_name = "THRESHOLD")]
     pub require: Vec<Requirement>,
+    /// What the histories must meet.
+    #[command(flatten)]
+    pub judge: JudgeArguments,
     /// Print one JSON object with all measures
     #[arg(long, conflicts_with = "csv")]
     pub json: bool,
@@ -86,5 +90,5 @@ Examples:
   netsplit ask --rate 200 --pause leader --for 1s --every 5s --json
   netsplit ask raft/leader-crash --by-client
 
-Exit codes: 0 success, 1 a property was violated for some seed or a requirement is not met, 2 bad usage,
-3 a run did not finish or ignored a setting.";
+Exit codes: 0 success, 1 some seed violates a property or a consistency model, or loses a write, or a requirement is not
+met, 2 bad usage, 3 a run did not finish or ignored a setting, or a check gave up.";

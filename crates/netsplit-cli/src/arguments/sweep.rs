@@ -4,12 +4,12 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 use netsplit_explore::sweep::{BadSeeds, Seeds, Shard};
-use netsplit_scenarios::document::expectation::Claim;
 use netsplit_scenarios::measure::Measure;
 use netsplit_sim::time::SimTime;
 
 use super::SetArguments;
 use super::SystemArguments;
+use super::judge::JudgeArguments;
 use crate::duration;
 
 /// Selects the scenario, the seeds and the output file.
@@ -34,25 +34,23 @@ pub struct SweepArguments {
     /// Write the rows to this file as CSV (.csv) or JSON lines (.jsonl), and print a summary of notable results
     #[arg(long, value_name = "FILE", value_parser = table_file)]
     pub out: Option<PathBuf>,
-    /// Consistency models to check the client histories against, one column each; a violation gives exit code 1, and
-    /// --judge= skips the checks [default: the protocol's own model and lost writes, beside linearizable; none for a
-    /// service map]
-    #[arg(long, value_name = "MODELS", value_delimiter = ',', value_parser = claim)]
-    pub judge: Vec<Option<Claim>>,
+    /// What the histories must meet.
+    #[command(flatten)]
+    pub judge: JudgeArguments,
     /// The maximum number of steps per check, after which the verdict is unknown
     #[arg(long, value_name = "NUMBER", default_value_t = 5_000_000)]
     pub steps: u64,
     /// A variable and its values, such as rate=100..2000; given twice, a grid
-    #[arg(long, value_name = "NAME[=VALUES]", conflicts_with_all = ["shard", "judge", "steps"])]
+    #[arg(long, value_name = "NAME[=VALUES]", conflicts_with = "shard")]
     pub vary: Vec<String>,
     /// What to measure, such as p99,goodput,recovered [default with --vary: p99]
     #[arg(long, value_name = "MEASURES", value_delimiter = ',')]
     pub measure: Vec<Measure>,
     /// In a service map, measure only this part: its servers, and its route if it has one
-    #[arg(long, value_name = "NAME", requires = "vary", conflicts_with_all = ["shard", "judge", "steps"])]
+    #[arg(long, value_name = "NAME", requires = "vary", conflicts_with = "shard")]
     pub part: Option<String>,
     /// Say between which values the first measure crosses this limit, such as 50ms or 1%
-    #[arg(long, value_name = "VALUE", requires = "vary", conflicts_with_all = ["shard", "judge", "steps"])]
+    #[arg(long, value_name = "VALUE", requires = "vary", conflicts_with = "shard")]
     pub limit: Option<String>,
     /// The length of each run, such as 60s
     #[arg(long, value_name = "TIME", value_parser = duration::parse)]
@@ -108,17 +106,6 @@ fn table_file(text: &str) -> Result<PathBuf, &'static str> {
     }
 }
 
-/// Parses a consistency model; an empty string gives `None`.
-fn claim(text: &str) -> Result<Option<Claim>, String> {
-    let found = Claim::names().find(|name| *name == text);
-    let known = || Claim::names().collect::<Vec<_>>().join(", ");
-    match found {
-        Some(name) => Ok(Some(Claim(name))),
-        None if text.is_empty() => Ok(None),
-        None => Err(format!("histories can be checked for {}", known())),
-    }
-}
-
 pub(super) const HELP: &str = "\
 Writes one row per seed: how the run ended, its digest, which properties were violated, the checkers' verdicts on
 its history, operations by outcome, latencies (in nanoseconds; a pending request counts with its age), staleness of
@@ -142,5 +129,9 @@ Examples:
 
 On a cluster, each task runs one shard: crates/netsplit-cli/CLUSTERS.md has a Slurm array and a Kubernetes job.
 
-Exit codes: 0 success, 1 some seed violates a property or a consistency model, 2 bad usage, or the files are not
-shards of one sweep, 3 a run did not finish, or a check gave up. With --vary, histories are not checked.";
+Every run is checked as `run` checks it: its properties, its history and its writes. The scenario's expectations are
+not checked. One that expects an inconsistency or a lost write only says that these are intended. Without --vary,
+each model has a column, and by default so has linearizability.
+
+Exit codes: 0 success, 1 some seed violates a property or a consistency model, or loses a write, 2 bad usage, or the
+files are not shards of one sweep, 3 a run did not finish, or a check gave up.";

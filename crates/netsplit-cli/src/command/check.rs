@@ -28,7 +28,7 @@ pub(super) fn check(arguments: &CheckArguments, out: &mut dyn Write, err: &mut d
     }
     let (sequence, of_input) = match &input {
         ResolvedInput::Run(opened) => {
-            let exit = Exit::of_run(false, !note_early_end(&opened.record, err)?);
+            let exit = Exit::of_result(false, !note_early_end(&opened.record, err)?);
             (opened.record.scenario.extension.sequence.clone(), exit.with(Exit::of_settings(&opened.record)))
         }
         ResolvedInput::History { .. } => (None, Exit::Fine),

@@ -124,7 +124,7 @@ fn once(arguments: &RunArguments, out: &mut dyn Write, err: &mut dyn Write) -> R
     if departure.is_some() {
         return Ok(Exit::Differs);
     }
-    let exit = Exit::of_run(!run.violations().is_empty(), holds && checked.iter().all(Checked::is_met))
+    let exit = Exit::of_result(!run.violations().is_empty(), holds && checked.iter().all(Checked::is_met))
         .with(Exit::of_settings(&opened.record));
     if may_be_inconsistent || exit == Exit::Violated {
         return Ok(exit);

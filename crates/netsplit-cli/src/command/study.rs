@@ -3,7 +3,7 @@
 use std::io::{BufWriter, Write};
 
 use anyhow::{Context, Result, bail};
-use netsplit_explore::batch::PointResults;
+use netsplit_checkers::search::Budget;
 use netsplit_explore::study::{Axis, Plan, Variable, values};
 use netsplit_explore::sweep::Form;
 use netsplit_scenarios::document::run_record::RunRecord;
@@ -16,17 +16,19 @@ use netsplit_view::metrics::study::{crossing, words};
 
 use super::sweep::form_of;
 use crate::arguments::SweepArguments;
+use crate::correctness::Correctness;
 use crate::exit::Exit;
 use crate::{diagnostics, driver, files, study_report};
 
 pub(super) fn run(
     record: &RunRecord,
+    mut correctness: Correctness,
     arguments: &SweepArguments,
     measures: &[Measure],
     out: &mut dyn Write,
     err: &mut dyn Write,
 ) -> Result<Exit> {
-    let plan = plan(record, arguments)?;
+    let plan = plan(record, arguments)?.with_checks(correctness.checks(record, Budget(arguments.steps)));
     let limit = arguments.limit.as_deref().zip(measures.first()).map(|(text, measure)| {
         values::limit(text, measure.unit()).with_context(|| format!("--limit for {}", measure.name()))
     });
@@ -53,14 +55,17 @@ pub(super) fn run(
         study_report::tables(&plan, &grids, out)?;
         sentences.iter().try_for_each(|sentence| writeln!(out, "{sentence}"))?;
     }
-    let is_finished = results.points.iter().all(|point| point.stopped().is_none());
+    results
+        .points
+        .iter()
+        .flat_map(|point| &point.verdicts)
+        .for_each(|(seed, found)| correctness.add(*seed, found));
     let ignored = ignored(&plan, results.points.len());
     // Those of the scenario itself were named when it was opened.
     if ignored != warnings::ignored(record) {
         diagnostics::remarks(&ignored, err)?;
     }
-    let is_violated = results.points.iter().any(PointResults::has_violation);
-    Ok(Exit::of_run(is_violated, is_finished && ignored.is_empty()))
+    Ok(correctness.conclude(err)?.with(Exit::of_result(false, ignored.is_empty())))
 }
 
 /// The ignored settings of the first point that has any. An invalid point reports itself in the table.

@@ -21,7 +21,7 @@ use thiserror::Error;
 
 pub use results::{PointResults, Results};
 pub use shortfalls::Shortfalls;
-pub use trial::{Sample, Staleness, Trial, Verdict};
+pub use trial::{Findings, Sample, Staleness, Trial};
 
 use seeds::Seeds;
 
@@ -39,10 +39,13 @@ pub struct Probe {
 /// How a run's history is checked.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Checks {
-    /// The consistency models. If there is one, the run is also checked for lost writes.
-    pub claims: Vec<Claim>,
+    /// The consistency models; `None` for the one that the run itself claims, if any. With a model, the run is also
+    /// checked for lost writes.
+    pub claims: Option<Vec<Claim>>,
     /// The step budget for each of them.
     pub steps: u64,
+    /// Whether to count the operations and the stale reads.
+    pub counts: bool,
     /// Whether to look for an acknowledged write that only crashed servers have.
     pub only_on_crashed: bool,
 }

@@ -6,7 +6,7 @@ use netsplit_scenarios::measure::aggregate::Aggregate;
 use netsplit_sim::describe::graph::Usage;
 use netsplit_words::say;
 
-use super::{BadRun, Batch, Outcome, Probe, Shortfalls, Verdict};
+use super::{BadRun, Batch, Findings, Outcome, Probe, Shortfalls};
 
 /// The results of the runs that have ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,7 +22,7 @@ pub struct PointResults {
     /// One for each query.
     pub aggregates: Vec<Aggregate>,
     /// By seed.
-    pub verdicts: BTreeMap<u64, Verdict>,
+    pub verdicts: BTreeMap<u64, Findings>,
     /// That of the run with the lowest seed.
     pub usage: Vec<Usage>,
     /// What did not happen or was not checked.

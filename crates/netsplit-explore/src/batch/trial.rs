@@ -1,15 +1,13 @@
 //! One run of a batch, in slices: its events, then each query, then each check of its history.
 
-use std::collections::BTreeSet;
 use std::mem::take;
-use std::sync::Arc;
 
-use netsplit_checkers::evidence::Judgement;
+use netsplit_checkers::evidence::{Doubt, Judgement};
 use netsplit_checkers::history::History;
 use netsplit_checkers::measures::Stale;
-use netsplit_checkers::model::Model;
-use netsplit_checkers::search::{self, Budget, Search};
-use netsplit_scenarios::assessment::Writes;
+use netsplit_checkers::search::Budget;
+use netsplit_checkers::verdict::Consistency;
+use netsplit_scenarios::assessment::Assessment;
 use netsplit_scenarios::document::error::OpenError;
 use netsplit_scenarios::document::expectation::Answer;
 use netsplit_scenarios::measure::query::Reading;
@@ -36,7 +34,7 @@ pub struct Sample {
     /// One for each query.
     pub readings: Vec<Reading>,
     /// What went wrong, if anything.
-    pub verdict: Verdict,
+    pub verdict: Findings,
     /// By server, in a service map.
     pub usage: Vec<Usage>,
     /// What did not happen or was not checked, as clauses in the user's language.
@@ -45,23 +43,21 @@ pub struct Sample {
 
 /// What went wrong in one run. The default is nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Verdict {
+pub struct Findings {
     /// Why it stopped early, as a clause in the user's language.
     pub stopped: Option<String>,
     /// The first fault or order of the scenario that did not take place, as such a clause.
     pub left_out: Option<String>,
     /// The names of the violated properties, each once, in the order of the protocol's list.
     pub violated: Vec<String>,
-    /// One for each claim. They are unknown if the history was too long to keep.
-    pub claims: Vec<Answer>,
+    /// The answer to each claim, by its name.
+    pub claims: Vec<(String, Answer)>,
     /// Whether a claim is unknown because its check gave up, and not merely for lack of reads.
     pub has_given_up: bool,
     /// Counted only if the history is checked.
     pub staleness: Staleness,
     /// Whether an acknowledged write is lost, if that is checked.
     pub has_lost_write: bool,
-    /// Whether that was checked, and has remained open.
-    pub may_have_lost_write: bool,
     /// Whether an acknowledged write is only on crashed servers, if that is checked.
     pub has_write_only_on_crashed: bool,
 }
@@ -85,13 +81,14 @@ pub struct Staleness {
 pub struct Trial {
     pub(crate) run: Box<dyn Run>,
     probe: Probe,
-    model: Option<Model>,
+    claims: Vec<Consistency>,
     /// Those at the ends of the queries' windows that the run has passed, in order.
     loads: Vec<(SimTime, ServerLoads)>,
     /// Set once the run has ended.
     measured: Option<Measurements>,
-    pub(crate) history: Option<Arc<History>>,
-    check: Option<Box<dyn Search>>,
+    pub(crate) history: Option<History>,
+    /// Set once the run has ended.
+    pub(crate) assessment: Option<Assessment>,
     sample: Sample,
 }
 
@@ -108,8 +105,24 @@ impl Trial {
     /// Continues a run of the task's record that is open already.
     pub fn of_run(run: Box<dyn Run>, Task { record, probe }: Task) -> Self {
         let sample = Sample { seed: record.scenario.seed, ..Sample::default() };
-        let model = probe.checks.as_ref().and_then(|_| judge::model(&record.scenario));
-        Self { run, probe, model, loads: Vec::new(), measured: None, history: None, check: None, sample }
+        let claims = match probe.checks.as_ref().map(|checks| &checks.claims) {
+            Some(Some(named)) => {
+                let model = judge::model(&record.scenario);
+                named.iter().filter_map(|claim| Some(claim.of(model?))).collect()
+            }
+            Some(None) => Vec::from_iter(judge::shown_claim(&record.scenario)),
+            None => Vec::new(),
+        };
+        Self {
+            run,
+            probe,
+            claims,
+            loads: Vec::new(),
+            measured: None,
+            history: None,
+            assessment: None,
+            sample,
+        }
     }
 
     /// Takes about this many events or steps of a checker. Returns the sample once it is complete.
@@ -152,71 +165,63 @@ impl Trial {
 
     /// Ends the run at its cursor.
     pub fn stop(&mut self) {
-        self.sample.verdict.violated = self.violated().map(str::to_owned).collect();
         self.sample.usage = self.run.map().map(MapRun::usage).unwrap_or_default();
         self.sample.shortfalls = experiment::shortfalls(&*self.run);
         let cut_short = experiment::cut_short(&*self.run);
         self.sample.shortfalls.extend(cut_short.clone());
         self.sample.verdict.left_out = experiment::undone(&*self.run).into_iter().next().or(cut_short);
         self.measured = Some(Measurements::of(&*self.run).with_earlier_loads(take(&mut self.loads)));
-        if let Some(checks) = &self.probe.checks {
-            let verdict = &mut self.sample.verdict;
-            let writes = if checks.claims.is_empty() { Writes::default() } else { Writes::of(&*self.run) };
-            verdict.has_lost_write = writes.lost().next().is_some();
-            verdict.may_have_lost_write = !verdict.has_lost_write && writes.doubt.is_some();
-            verdict.has_write_only_on_crashed =
-                checks.only_on_crashed && judge::has_write_only_on_crashed(&*self.run);
-            self.history = judge::history(&*self.run, self.run.step()).map(Arc::new);
-            self.sample.verdict.staleness = self.history.as_deref().map(Staleness::of).unwrap_or_default();
-            if self.history.is_none() {
-                let clause = say!(
-                    "the history was too long to keep, so its operations are neither checked nor counted"
-                );
-                self.sample.shortfalls.push(clause.to_owned());
-            }
+        let checks = self.probe.checks.as_ref();
+        let assessment =
+            Assessment::begin(&*self.run, self.claims.clone(), Budget(checks.map_or(0, |it| it.steps)));
+        let verdict = &mut self.sample.verdict;
+        verdict.violated = assessment.violated.iter().copied().map(str::to_owned).collect();
+        verdict.has_lost_write = assessment.writes.lost().next().is_some();
+        verdict.has_write_only_on_crashed =
+            checks.is_some_and(|it| it.only_on_crashed) && judge::has_write_only_on_crashed(&*self.run);
+        self.assessment = Some(assessment);
+        if checks.is_some_and(|it| it.counts) {
+            self.count();
         }
     }
 
-    pub(crate) fn violated(&self) -> impl Iterator<Item = &'static str> {
-        let found =
-            BTreeSet::from_iter(self.run.violations().iter().map(|(_, violation)| violation.property));
-        found.into_iter().filter_map(|index| Some(self.run.about().properties.get(usize::from(index))?.name))
+    fn count(&mut self) {
+        self.history = judge::history(&*self.run, self.run.step());
+        self.sample.verdict.staleness = self.history.as_ref().map(Staleness::of).unwrap_or_default();
+        if self.history.is_none() {
+            let clause =
+                say!("the history was too long to keep, so its operations are neither checked nor counted");
+            self.sample.shortfalls.push(clause.to_owned());
+        }
     }
 
     /// Returns whether every claim has its answer.
     fn check(&mut self, steps: u32) -> bool {
-        let answers = &mut self.sample.verdict.claims;
-        let Some((checks, model)) = self.probe.checks.as_ref().zip(self.model) else { return true };
-        let Some(claim) = checks.claims.get(answers.len()) else { return true };
-        match (&mut self.check, &self.history) {
-            (Some(check), Some(history)) => {
-                if let Some(verdict) = check.run(steps.into()) {
-                    let judgement = Judgement::of_history(history, &verdict);
-                    self.sample.verdict.has_given_up |= Answer::of(&verdict) == Answer::Unknown;
-                    answers.push(if judgement.doubt().is_some() {
-                        Answer::Unknown
-                    } else {
-                        Answer::of(&verdict)
-                    });
-                    // A scenario without clients claims nothing about them.
-                    let doubt = judgement.doubt().filter(|_| self.run.topology().clients > 0);
-                    self.sample.shortfalls.extend(doubt.map(|doubt| {
-                        say!("the check of the history is inconclusive: {why}", why = doubt.reason())
-                    }));
-                    self.check = None;
-                }
-            }
-            (None, Some(history)) => {
-                let (sessions, budget) = (judge::sessions(&*self.run), Budget(checks.steps));
-                self.check =
-                    Some(search::begin_with(claim.of(model), Arc::clone(history), &sessions, budget));
-            }
-            (_, None) => {
-                self.sample.verdict.has_given_up = true;
-                answers.push(Answer::Unknown);
-            }
+        let Some(assessment) = &mut self.assessment else { return true };
+        if !assessment.advance(steps.into()) {
+            return false;
         }
-        false
+        let counts = self.probe.checks.as_ref().is_some_and(|it| it.counts);
+        for (claim, judgement) in self.claims.iter().zip(take(&mut assessment.judgements)) {
+            let answer = match judgement {
+                Judgement::Pass(_) => Answer::Ok,
+                Judgement::Inconclusive(_) => Answer::Unknown,
+                Judgement::Fail => Answer::Violation,
+            };
+            self.sample.verdict.claims.push((claim.name().to_owned(), answer));
+            self.sample.verdict.has_given_up |= judgement.doubt() == Some(Doubt::Unfinished);
+            // Only a table has a column to explain. A scenario without clients claims nothing about them.
+            let doubt = judgement
+                .doubt()
+                .filter(|_| counts && self.history.is_some() && self.run.topology().clients > 0);
+            self.sample.shortfalls.extend(
+                doubt.map(|doubt| {
+                    say!("the check of the history is inconclusive: {why}", why = doubt.reason())
+                }),
+            );
+        }
+        self.claims.clear();
+        true
     }
 }
 

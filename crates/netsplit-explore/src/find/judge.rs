@@ -1,11 +1,11 @@
 //! Decides whether a run meets a goal, and at which step.
 
-use netsplit_checkers::evidence::Answers;
+use netsplit_checkers::evidence::{Answers, Doubt, Judgement};
 use netsplit_checkers::history::History;
 use netsplit_checkers::measures::Stale;
-use netsplit_checkers::search::{Budget, judge_with};
+use netsplit_checkers::search::Budget;
 use netsplit_checkers::verdict::{Consistency, Verdict};
-use netsplit_scenarios::assessment::Writes;
+use netsplit_scenarios::assessment::{ClientHistory, Writes};
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::document::expectation::{Claim, Expectation};
 use netsplit_scenarios::edit::code;
@@ -13,7 +13,7 @@ use netsplit_scenarios::exercise::deadline;
 use netsplit_scenarios::expect::{Tally, missing_now};
 use netsplit_scenarios::faults::whole_faults::is_fault;
 use netsplit_scenarios::registry::blind_spots::check_status;
-use netsplit_scenarios::registry::judge::{history, model, operation, sessions, with_vanished_keys};
+use netsplit_scenarios::registry::judge::{history, model, operation, with_vanished_keys};
 use netsplit_sim::describe::Violation;
 use netsplit_sim::event::EventKind;
 use netsplit_sim::history::{Moment, OpRow, Outcome};
@@ -193,16 +193,18 @@ impl Judge {
 
     /// Finds the first response that the claim cannot explain.
     fn inconsistency(&mut self, run: &dyn Run, claim: Consistency) -> Option<Met> {
-        let sessions = sessions(run);
-        let verdict = |by: Moment| Some(judge_with(claim, &history(run, by.step)?, &sessions, BUDGET));
-        let whole =
-            history(run, run.step()).map(|whole| (judge_with(claim, &whole, &sessions, BUDGET), whole));
-        match &whole {
-            Some((Verdict::Ok(_), whole)) => self.tested.answers.merge(Answers::of(whole.operations())),
-            Some((Verdict::Violation(_), _)) => {}
-            Some((Verdict::Unknown(_), _)) | None => self.is_undecided = true,
+        let Some(clients) = ClientHistory::of(run) else {
+            self.is_undecided = true;
+            return None;
+        };
+        let whole = clients.check(claim, BUDGET);
+        match clients.judgement(&whole) {
+            Judgement::Fail => {}
+            Judgement::Inconclusive(Doubt::Unfinished) => self.is_undecided = true,
+            _ => self.tested.answers.merge(Answers::of(clients.history.operations())),
         }
-        whole.as_ref()?.0.witness()?;
+        whole.witness()?;
+        let verdict = |by: Moment| Some(clients.with(history(run, by.step)?.into()).check(claim, BUDGET));
         let answers = run.history().iter().filter_map(|row| Some((row.returned.as_ref()?.0, row.client)));
         let mut answers = Vec::from_iter(answers);
         answers.sort_unstable();

@@ -146,7 +146,8 @@ impl Layout {
                 .map(|stream| query(case, stream))
                 .collect(),
             checks: Some(Checks {
-                claims: Vec::new(),
+                claims: Some(Vec::new()),
+                counts: true,
                 steps: 0,
                 only_on_crashed: case.failure.lost_site().is_some(),
             }),

@@ -8,7 +8,7 @@ use super::case::{Case, FAILURE, Failure, Witness};
 use super::exchange::Exchange;
 use super::layout::Layout;
 use super::trouble::Trouble;
-use crate::batch::{BadRun, PointResults, Verdict};
+use crate::batch::{BadRun, Findings, PointResults};
 
 /// A case with the results of its runs, as evidence for one row.
 pub(super) struct Tried<'a> {
@@ -81,7 +81,7 @@ fn judge(stream: &Aggregate) -> Judgement {
         .unless(stream.load_stopped.is_some(), Doubt::Unfinished)
 }
 
-fn runs<'a>(tried: &'a [Tried<'_>]) -> impl Iterator<Item = (Witness, &'a PointResults, &'a Verdict)> {
+fn runs<'a>(tried: &'a [Tried<'_>]) -> impl Iterator<Item = (Witness, &'a PointResults, &'a Findings)> {
     tried.iter().flat_map(|&Tried { case, point, ref exchanges }| {
         let exchange = exchanges[0];
         point.verdicts.iter().map(move |(&seed, verdict)| {
@@ -129,7 +129,7 @@ impl<'a> Requests<'a> {
     }
 
     fn worst_run(self, sites: &[usize], served: &[usize]) -> Witness {
-        let harm = |&(run, point, _): &(Witness, &PointResults, &Verdict)| {
+        let harm = |&(run, point, _): &(Witness, &PointResults, &Findings)| {
             let streams = sites.iter().map(|site| stream(point, run.exchange.site(*site), self.reads));
             let unserved = streams.filter(|stream| !judge(stream).is_pass()).count();
             let trouble = Trouble::worst(self.troubles(served, run, point).into_iter());
@@ -187,7 +187,7 @@ impl Row {
         }
         let [writes, reads] =
             [false, true].map(|reads| Service::new(layout, failure, Requests { tried, reads }));
-        let risk = |shows: fn(&Verdict) -> bool, otherwise: Risk, usual: Witness| {
+        let risk = |shows: fn(&Findings) -> bool, otherwise: Risk, usual: Witness| {
             let seen = Vec::from_iter(
                 runs(tried).filter(|(.., verdict)| shows(verdict)).map(|(witness, ..)| witness),
             );

@@ -13,7 +13,7 @@ use netsplit_sim::time::{SimDuration, SimTime};
 
 use super::edit::Edit;
 use super::{BadStudy, Variable, values};
-use crate::batch::{BadRun, Batch, Probe};
+use crate::batch::{BadRun, Batch, Checks, Probe};
 use crate::sweep::Seeds;
 
 /// The maximum number of points.
@@ -66,6 +66,7 @@ pub struct Plan {
     /// The position of the part of a service map that is measured.
     part: Option<usize>,
     reads: Option<bool>,
+    checks: Option<Checks>,
 }
 
 impl Plan {
@@ -83,8 +84,15 @@ impl Plan {
         if y.as_ref().is_some_and(|y| y.variable.edit == x.variable.edit) {
             return Err(BadStudy::Variables);
         }
-        let mut plan =
-            Self { record: record.clone(), x, y, seeds: Seeds::new(0..1)?, part: None, reads: None };
+        let mut plan = Self {
+            record: record.clone(),
+            x,
+            y,
+            seeds: Seeds::new(0..1)?,
+            part: None,
+            reads: None,
+            checks: None,
+        };
         let length = length.unwrap_or_else(|| plan.usual_length());
         if !(1..=limits::UNTIL).contains(&length.0) {
             return Err(BadStudy::Length);
@@ -112,6 +120,11 @@ impl Plan {
     /// Measures only reads (`Some(true)`), or only the other requests.
     pub fn of_reads(self, reads: Option<bool>) -> Self {
         Self { reads, ..self }
+    }
+
+    /// Also checks the history of each run.
+    pub fn with_checks(self, checks: Option<Checks>) -> Self {
+        Self { checks, ..self }
     }
 
     /// The part's servers differ from point to point. A point that cannot open says so when it is run.
@@ -187,7 +200,7 @@ impl Plan {
             let mut query =
                 Query { selection: self.selection(point).unwrap_or_default(), ..Query::whole(Measure::ALL) };
             query.selection.reads = self.reads;
-            Probe { until: self.length(), queries: vec![query], checks: None }
+            Probe { until: self.length(), queries: vec![query], checks: self.checks.clone() }
         };
         let plan = self.clone();
         let record_of = move |point| plan.record(point, 0).map_err(|error| BadRun(error.to_string()));

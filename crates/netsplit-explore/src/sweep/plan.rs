@@ -68,7 +68,8 @@ impl Plan {
     /// That run with its checks, and with these measures of all its requests.
     pub fn task(&self, seed: u64, measures: &[Measure]) -> Task {
         let claims = self.judged.iter().map(|claim| Claim(claim.name())).collect();
-        let checks = Some(Checks { claims, steps: self.budget.0, only_on_crashed: false });
+        let checks =
+            Some(Checks { claims: Some(claims), counts: true, steps: self.budget.0, only_on_crashed: false });
         let mut queries = vec![Query::whole(measures)];
         if self.reads.is_some() {
             // The fixed columns of a row are always about all requests.

@@ -1,10 +1,26 @@
-//! Findings about a run at its cursor, without words: which writes are lost, and how much of the history can be checked.
-//! The summary, a scenario's expectations, searches and sweeps ask here, so that they agree.
+//! Findings about a run at its cursor, without words. The page, the commands, expectations and searches ask here, so that
+//! they agree. `tests/arrows.rs` checks that nothing else calls the checkers on a run.
+//!
+//! | finding | asked of |
+//! |---|---|
+//! | whether a history has a consistency model | [`ClientHistory`], and [`IncrementalCheck`] during playback |
+//! | how much of it can be checked | [`Coverage`] |
+//! | which writes are lost | [`Writes`] |
+//! | whether a read is stale, or older than an earlier one | [`missed_write`], [`goes_back`] |
+//! | a whole run's properties, claims and writes, in slices | [`Assessment`] |
 
+mod clients;
 mod coverage;
 mod hidden_losses;
+mod incremental;
 mod last_writes;
+mod marks;
+mod whole;
 mod writes;
 
+pub use clients::ClientHistory;
 pub use coverage::Coverage;
+pub use incremental::{IncrementalCheck, is_lasting};
+pub use marks::{goes_back, missed_write};
+pub use whole::Assessment;
 pub use writes::{Doubt, Writes, stored};

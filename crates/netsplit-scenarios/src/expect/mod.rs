@@ -71,7 +71,9 @@ fn standing(run: &mut dyn Run, scenario: &Scenario, expectation: &Expectation) -
         return Ok(Standing::combined(expectation, parts));
     }
     run.seek(moment(expectation).unwrap_or(run.until()))?;
-    Ok(in_english(|| now::standing(run, scenario, expectation, &Tally::of(run, expectation))))
+    Ok(in_english(|| {
+        now::standing(run, scenario, expectation, &Tally::of(run, expectation), now::Proof::Needed)
+    }))
 }
 
 /// The time at which an expectation is checked; `None` means the end of the run.

@@ -1,6 +1,6 @@
 //! Checks expectations against the state of a run at its cursor.
 
-use netsplit_checkers::search::{self, Budget};
+use netsplit_checkers::search::Budget;
 use netsplit_sim::describe::shown_value;
 use netsplit_sim::history::{OpRow, Outcome, Value};
 use netsplit_sim::id::NodeId;
@@ -10,7 +10,7 @@ use netsplit_words::in_english;
 
 use super::count::count_now;
 use super::{Standing, Tally, field, log_labels};
-use crate::assessment::{Doubt, Writes};
+use crate::assessment::{ClientHistory, Doubt, Writes};
 use crate::document::Scenario;
 use crate::document::expectation::{Answer, Claim, Expectation, ExpectedOutcome};
 use crate::registry::judge;
@@ -26,7 +26,15 @@ pub fn missing_now(
     expectation: &Expectation,
     tally: &Tally,
 ) -> Option<String> {
-    in_english(|| standing(run, scenario, expectation, tally)).missing()
+    in_english(|| standing(run, scenario, expectation, tally, Proof::Waived)).missing()
+}
+
+/// Whether a history is consistent only if some request has tested that.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Proof {
+    Needed,
+    /// As in the goals of lessons, whose stored results must stay.
+    Waived,
 }
 
 pub(super) fn standing(
@@ -34,6 +42,7 @@ pub(super) fn standing(
     scenario: &Scenario,
     expectation: &Expectation,
     tally: &Tally,
+    proof: Proof,
 ) -> Standing {
     let missing = match expectation {
         Expectation::Mark { .. }
@@ -60,11 +69,11 @@ pub(super) fn standing(
             None => Some("no answer".to_owned()),
         },
         Expectation::Lost { at_least } => missing_losses(run, *at_least),
-        Expectation::Verdict { claim, is, .. } => return of_verdict(run, scenario, *claim, *is),
+        Expectation::Verdict { claim, is, .. } => return of_verdict(run, scenario, *claim, *is, proof),
         Expectation::Replicas { equal, .. } => missing_replicas(run, *equal),
         Expectation::Digest(digest) => (run.digest() != *digest).then(|| run.digest().to_string()),
         Expectation::All(parts) | Expectation::Any(parts) | Expectation::None(parts) => {
-            let parts = parts.iter().map(|part| standing(run, scenario, part, tally));
+            let parts = parts.iter().map(|part| standing(run, scenario, part, tally, proof));
             return Standing::combined(expectation, parts.collect());
         }
     };
@@ -132,14 +141,19 @@ pub(crate) fn duration(run: &dyn Run, client: NodeId, n: u32) -> Option<SimDurat
     answered.map(|(moment, _)| moment.time.since(row.invoked.time))
 }
 
-fn of_verdict(run: &dyn Run, scenario: &Scenario, claim: Claim, expected: Answer) -> Standing {
+fn of_verdict(run: &dyn Run, scenario: &Scenario, claim: Claim, expected: Answer, proof: Proof) -> Standing {
     let Some(model) = judge::model(scenario) else {
         return Standing::Unmet("nothing that can be checked".to_owned());
     };
-    let Some(history) = judge::history(run, run.step()) else {
-        return Standing::Unknown("a history whose start was discarded".to_owned());
-    };
-    match Answer::of(&search::judge_with(claim.of(model), &history, &judge::sessions(run), Budget::USUAL)) {
+    let discarded = || Standing::Unknown("a history whose start was discarded".to_owned());
+    let Some(clients) = ClientHistory::of(run) else { return discarded() };
+    let verdict = clients.check(claim.of(model), Budget::USUAL);
+    let doubt = clients.judgement(&verdict).doubt().filter(|_| proof == Proof::Needed);
+    match Answer::of(&verdict) {
+        Answer::Ok | Answer::Unknown if clients.is_partial => discarded(),
+        Answer::Ok if let Some(doubt) = doubt => {
+            Standing::Unknown(format!("it is untested: {}", doubt.reason()))
+        }
         answer if answer == expected => Standing::Met,
         answer @ Answer::Unknown => Standing::Unknown(answer.name().to_owned()),
         answer => Standing::Unmet(answer.name().to_owned()),

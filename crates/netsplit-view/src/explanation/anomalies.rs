@@ -1,15 +1,13 @@
 //! Requests that contradict each other: a stale read, any other inconsistency, and a lost write.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use netsplit_checkers::lost::Fate;
-use netsplit_checkers::search::{Budget, begin_with};
+use netsplit_checkers::search::Budget;
 use netsplit_checkers::verdict::{Consistency, Reason};
 use netsplit_checkers::words;
-use netsplit_scenarios::assessment::{Coverage, Writes};
+use netsplit_scenarios::assessment::{ClientHistory, Coverage, Writes, missed_write};
 use netsplit_scenarios::pausing::pause;
-use netsplit_scenarios::registry::judge;
 use netsplit_sim::history::{OpRow, Outcome};
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_words::say;
@@ -24,7 +22,7 @@ use super::tape::{Flight, MessageIndex};
 use crate::diagram::story::{Change, TextStyle};
 use crate::format;
 use crate::history::Account;
-use crate::stage::stale_reads::{latest_by_hand, missed_write};
+use crate::stage::stale_reads::latest_by_hand;
 
 /// More than a search for a run has spent on the same history.
 const BUDGET: Budget = Budget(Budget::USUAL.0.saturating_add(1_000_000));
@@ -202,8 +200,9 @@ impl Case {
         {
             return self.request(&read.clone()).await;
         }
-        let history = Arc::new(Coverage::history(&*self.run).ok_or(Unexplained::Nothing)?);
-        let mut search = begin_with(claim, Arc::clone(&history), &judge::sessions(&*self.run), BUDGET);
+        let clients = ClientHistory::of(&*self.run).ok_or(Unexplained::Nothing)?;
+        let mut search = clients.begin(claim, BUDGET);
+        let history = clients.history;
         let verdict = loop {
             match search.run(CHECKED_AT_ONCE) {
                 Some(verdict) => break verdict,
@@ -213,17 +212,18 @@ impl Case {
         let witness = verdict.witness().ok_or(Unexplained::Nothing)?;
         let all = Coverage::of(&*self.run).rows;
         let stuck = all[witness.stuck].clone();
-        let missed = match witness.reasons.first() {
-            Some(Reason::Missed { read, missed, .. }) if *read == witness.stuck => Some(&all[*missed]),
-            _ => None,
-        };
-        let is_finished =
-            |row: &&OpRow| !row.operation.is_read() && row.returned_by(stuck.invoked.step).is_some();
-        let write = missed.filter(|row| is_finished(row) && self.has_succeeded(row));
-        if let Some(write) =
-            write.or_else(|| missed_write(&*self.run, &stuck).filter(|_| forbids_stale_reads))
-        {
-            return self.stale_read(&stuck, &write.clone()).await;
+        // A read is called stale only if it has that mark everywhere.
+        if let Some(write) = missed_write(&*self.run, &stuck) {
+            let proven = match witness.reasons.first() {
+                Some(Reason::Missed { read, missed, .. }) if *read == witness.stuck => Some(&all[*missed]),
+                _ => None,
+            };
+            let is_finished =
+                |row: &&OpRow| !row.operation.is_read() && row.returned_by(stuck.invoked.step).is_some();
+            let proven = proven.filter(|row| is_finished(row) && self.has_succeeded(row));
+            if let Some(write) = proven.or(forbids_stale_reads.then_some(write)) {
+                return self.stale_read(&stuck, &write.clone()).await;
+            }
         }
         let mut rows = Vec::from_iter(
             witness.rows.iter().filter(|row| **row != witness.stuck).map(|row| all[*row].clone()),

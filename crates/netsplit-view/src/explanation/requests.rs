@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use netsplit_scenarios::assessment::missed_write;
 use netsplit_sim::describe::shown_key;
 use netsplit_sim::history::{Function, OpRow, Outcome};
 use netsplit_sim::id::{Link, NodeId, Step};
@@ -17,7 +18,6 @@ use super::scene::{Outline, Scene};
 use super::tape::{Flight, MessageIndex};
 use crate::diagram::answers;
 use crate::format;
-use crate::stage::stale_reads::missed_write;
 use crate::text::intervention_text;
 
 /// The most arrows of a round that has failed.

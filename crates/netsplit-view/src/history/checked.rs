@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use netsplit_checkers::search::{self, Budget};
+use netsplit_checkers::search::Budget;
 use netsplit_checkers::verdict::{Consistency, Verdict};
-use netsplit_scenarios::assessment::Coverage;
+use netsplit_scenarios::assessment::ClientHistory;
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::run::Run;
@@ -16,7 +16,9 @@ use super::claims::Standing;
 pub(crate) struct CheckedHistory {
     /// The consistency model that is claimed.
     pub(crate) what: Consistency,
-    /// The history that clients observed.
+    /// What clients observed.
+    pub(crate) clients: ClientHistory,
+    /// The same with its names.
     pub(crate) account: Account,
     /// The verdict; `None` if no operation has returned.
     pub(crate) verdict: Option<Verdict>,
@@ -26,11 +28,11 @@ impl CheckedHistory {
     /// Returns `None` if the protocol stores nothing that can be checked.
     pub(crate) fn of(run: &dyn Run, scenario: &Scenario, budget: Budget) -> Option<Self> {
         let what = judge::shown_claim(scenario)?;
-        let account = Account::of_run(run, Arc::new(Coverage::history(run)?));
+        let clients = ClientHistory::of(run)?;
+        let account = Account::of_run(run, Arc::clone(&clients.history));
         let answered = account.operations().iter().any(|operation| operation.returned.is_some());
-        let judged = || search::judge_with(what, &account.history, &judge::sessions(run), budget);
-        let verdict = answered.then(judged);
-        Some(Self { what, account, verdict })
+        let verdict = answered.then(|| clients.check(what, budget));
+        Some(Self { what, clients, account, verdict })
     }
 
     /// The status of the claim.

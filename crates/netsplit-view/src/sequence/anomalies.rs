@@ -1,19 +1,16 @@
 //! What goes wrong in a sequence's run, although its lines may hold.
 
-use std::sync::Arc;
-
 use netsplit_checkers::history::History;
-use netsplit_checkers::search::{Budget, Search, begin_linearizable, begin_regular};
+use netsplit_checkers::search::{Budget, Search};
 use netsplit_checkers::verdict::{Consistency, Verdict};
 use netsplit_checkers::words;
+use netsplit_scenarios::assessment::{ClientHistory, goes_back, missed_write};
 use netsplit_scenarios::registry::judge;
 use netsplit_scenarios::sequence::Draft;
 use netsplit_sim::describe::{notation, shown_value};
 use netsplit_sim::history::{Moment, OpRow};
 use netsplit_sim::run::Run;
 use netsplit_words::say;
-
-use crate::stage::stale_reads::{goes_back, missed_write};
 
 /// Something that a reader must be told.
 pub struct Anomaly {
@@ -39,18 +36,12 @@ pub enum Cause {
 }
 
 /// Begins the check of a history, if its checker is at hand.
-pub type BeginCheck<'a> = &'a dyn Fn(Consistency, Arc<History>) -> Option<Box<dyn Search>>;
+pub type BeginCheck<'a> = &'a dyn Fn(&ClientHistory, Consistency) -> Option<Box<dyn Search>>;
 
 /// All anomalies of a draft, whose run must be at its end.
 pub fn find(draft: &Draft, run: &dyn Run) -> Vec<Anomaly> {
-    // A sequence claims one of these two, and the other checkers would only add to an article's download.
-    find_with(draft, run, &|claim, history| match claim {
-        Consistency::Linearizable(model) => Some(begin_linearizable(model, &history, Budget::USUAL)),
-        Consistency::Regular(model) => {
-            Some(begin_regular(model, history, &judge::sessions(run), Budget::USUAL))
-        }
-        _ => None,
-    })
+    // The other checkers would only add to an article's download.
+    find_with(draft, run, &|clients, claim| clients.begin_usual(claim, Budget::USUAL))
 }
 
 /// All anomalies of a draft, for a caller that loads checkers on demand or has less time.
@@ -126,7 +117,6 @@ fn inconsistent(
 
 fn check(run: &dyn Run, claim: Consistency, rows: &[usize], begin: BeginCheck<'_>) -> Option<Verdict> {
     let operations = rows.iter().map(|row| judge::operation(&run.history()[*row], run.step()));
-    let history = Arc::new(History::new(operations.collect()).ok()?);
-    let mut search = begin(claim, history)?;
+    let mut search = begin(&ClientHistory::whole(run, History::new(operations.collect()).ok()?), claim)?;
     std::iter::repeat_with(|| search.run(Budget::USUAL.0)).flatten().next()
 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_scenarios::assessment::missed_write;
 use netsplit_sim::describe::Tone;
 use netsplit_sim::history::{Moment, OpRow};
 use netsplit_sim::id::{NodeId, Topology};
@@ -11,7 +12,6 @@ use super::VisibleRun;
 use super::scale::Scale;
 use crate::format;
 use crate::stage::node_picture::{self, Answer, RolePicture};
-use crate::stage::stale_reads;
 
 /// A participant's lane.
 #[derive(Clone, Debug, PartialEq)]
@@ -186,7 +186,7 @@ fn operations(shown: VisibleRun<'_>, scale: &Scale, id: NodeId) -> Vec<Operation
 fn bar(shown: VisibleRun<'_>, scale: &Scale, row: &OpRow) -> OperationBar {
     let returned = row.returned_by(shown.horizon.step).map(|(moment, _)| moment);
     let (label, answer) = match row.returned_by(shown.horizon.step) {
-        Some((moment, outcome)) if stale_reads::missed_write(shown.run, row).is_some() => {
+        Some((moment, outcome)) if missed_write(shown.run, row).is_some() => {
             let value = format::returned(&row.operation, outcome, format::counts(shown.run.history()));
             let (asked, took) = (format::operation(&row.operation), moment.time.since(row.invoked.time));
             let label = format!(

@@ -17,9 +17,8 @@ mod orders;
 pub(crate) mod properties;
 mod requests;
 
-use netsplit_checkers::search::{Budget, judge_with};
+use netsplit_checkers::search::Budget;
 use netsplit_scenarios::document::run_record::RunRecord;
-use netsplit_scenarios::registry::judge;
 use netsplit_sim::run::Run;
 
 pub use consistency::HistoryCheck;
@@ -64,7 +63,7 @@ impl Summary {
         let checked = CheckedHistory::of(run, &record.scenario, budget);
         let stronger = checked.as_ref().and_then(|it| {
             let what = HistoryCheck::stronger_model(it.what)?;
-            Some(judge_with(what, &it.account.history, &judge::sessions(run), budget))
+            Some(it.clients.check(what, budget))
         });
         let stronger = stronger.as_ref().map(Standing::Known);
         let check = checked.as_ref().map(|it| HistoryCheck {

@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 
+use netsplit_scenarios::assessment::missed_write;
 use netsplit_sim::describe::shown_value;
 use netsplit_sim::history::{OpRow, Outcome, Value};
 use netsplit_sim::id::{Link, NodeId, Step};
@@ -49,7 +50,7 @@ pub struct StaleRead {
 impl StaleRead {
     fn first_of(run: &dyn Run, client: NodeId) -> Option<Self> {
         let read = stale_reads::first_behind_wall(run, client)?;
-        let write = stale_reads::missed_write(run, read)?;
+        let write = missed_write(run, read)?;
         Some(Self { invoked: read.invoked.step, writer: write.client, newer: write.operation.value })
     }
 }

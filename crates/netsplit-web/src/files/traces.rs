@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
-use netsplit_checkers::search::{self, Budget};
+use netsplit_checkers::search::Budget;
 use netsplit_checkers::verdict::Consistency;
 use netsplit_checkers::words;
 use netsplit_formats::history::{Band, ExportHistory, Names};
 use netsplit_formats::mermaid::{self, Diagram};
 use netsplit_formats::{ExportError, jepsen, porcupine, shiviz, trace};
+use netsplit_scenarios::assessment::ClientHistory;
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::event::Event;
 use netsplit_sim::run::Run;
@@ -148,7 +149,8 @@ impl Format {
             return Err(say!("This run has no client history to share.").to_owned());
         };
         let names = Names::of_run(&history);
-        let account = Account::of_run(run, Arc::new(history));
+        let clients = ClientHistory::whole(run, history);
+        let account = Account::of_run(run, Arc::clone(&clients.history));
         let band = |fault: &netsplit_view::history::account::Fault| Band {
             label: fault.label.clone(),
             from: fault.from,
@@ -156,7 +158,7 @@ impl Format {
         };
         let bands: Vec<Band> = account.faults.iter().map(band).collect();
         let told = ExportHistory { history: &account.history, names: &names, bands: &bands, model };
-        let judge = |claim| search::judge(claim, &account.history, Budget::USUAL);
+        let judge = |claim| clients.check(claim, Budget::USUAL);
         let written = match self {
             Self::Edn => jepsen::write(&told, out),
             Self::Html => in_english(|| {

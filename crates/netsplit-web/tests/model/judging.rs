@@ -227,7 +227,8 @@ const BUSY: &str = r#"{
 fn play(model: &mut Model, frames: usize) -> Vec<(Finding, usize)> {
     let frame = |_| {
         model.tick(16.0, &|| 0.0);
-        let taken_in = model.live(Side::First).here().map_or(0, |here| here.history.operations().len());
+        let taken_in =
+            model.live(Side::First).here().map_or(0, |here| here.clients.history.operations().len());
         (consistency(model, Side::First), taken_in)
     };
     (0..frames).map(frame).collect()
@@ -291,7 +292,7 @@ fn behind_a_long_run_that_plays_the_verdict_stays_a_few_frames() {
         let run = model.session().run();
         live.follow(run, plays, &|| true);
         let known = live.account(run).expect("it was followed").moments.len();
-        assert_eq!(known, live.here().expect("it was followed").history.operations().len());
+        assert_eq!(known, live.here().expect("it was followed").clients.history.operations().len());
         run.history().len() - known
     };
     assert_eq!(follow(&mut model, 400_000, true), 0);

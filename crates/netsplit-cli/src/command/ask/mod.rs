@@ -7,6 +7,7 @@ mod text;
 use std::io::Write;
 
 use anyhow::{Result, ensure};
+use netsplit_checkers::search::Budget;
 use netsplit_explore::batch::{Batch, PointResults, Probe, Task, Trial};
 use netsplit_explore::sweep::Seeds;
 use netsplit_scenarios::link::{self, Opened, Position};
@@ -20,6 +21,7 @@ use netsplit_view::metrics::answers::{Answers, Operations, Phase, Question, Repo
 use netsplit_view::stage::regions::OUTAGE;
 
 use crate::arguments::{AskArguments, PHASE};
+use crate::correctness::Correctness;
 use crate::exit::Exit;
 use crate::requirement::{Checked, Requirement};
 use crate::target::Target;
@@ -51,6 +53,7 @@ pub(super) fn ask(arguments: &AskArguments, out: &mut dyn Write, err: &mut dyn W
     if opened.versus.is_some() {
         writeln!(err, "netsplit: this link compares two runs; the answer is for the first")?;
     }
+    let mut correctness = Correctness::new(&arguments.judge.judge, &opened.record);
     let until = set_up(arguments, &mut opened, err)?;
     let run = Target::settle(None, until, &mut opened).run(&opened)?;
     arguments.system.fault.check_struck(&*run)?;
@@ -62,11 +65,11 @@ pub(super) fn ask(arguments: &AskArguments, out: &mut dyn Write, err: &mut dyn W
     link.ask(question.to_string());
     let requirements = Requirements::new(arguments, &question, &answers)?;
     let queries = [queries(arguments, &answers, &cells), requirements.queries(&answers, until)].concat();
-    let probe = Probe { until, queries, checks: None };
+    let probe = Probe { until, queries, checks: correctness.checks(&opened.record, Budget::USUAL) };
     let results = measure(arguments, Task { record: opened.record.clone(), probe }, run)?;
     if let Some(reason) = results.stopped() {
         writeln!(err, "netsplit: {reason}")?;
-        return Ok(Exit::of_run(false, false));
+        return Ok(Exit::of_result(false, false));
     }
     let report = Report::new(&cells, &results.aggregates, results.shortfalls.clauses());
     let checked = requirements.check(&results, &opened.record, doubt);
@@ -79,7 +82,9 @@ pub(super) fn ask(arguments: &AskArguments, out: &mut dyn Write, err: &mut dyn W
     } else {
         text::write(&answer, &opened.record, graph.as_deref(), arguments.link, out)?;
     }
-    Ok(conclude(arguments, &answer, err)?.with(Exit::of_settings(&opened.record)))
+    answer.results.verdicts.iter().for_each(|(seed, found)| correctness.add(*seed, found));
+    let of_runs = correctness.conclude(err)?;
+    Ok(conclude(arguments, &answer, err)?.with(of_runs).with(Exit::of_settings(&opened.record)))
 }
 
 fn queries(arguments: &AskArguments, answers: &Answers, cells: &[Question]) -> Vec<Query> {
@@ -170,9 +175,6 @@ fn question(arguments: &AskArguments, answers: &Answers) -> Result<Question> {
 }
 
 fn conclude(arguments: &AskArguments, answer: &Answer<'_>, err: &mut dyn Write) -> Result<Exit> {
-    if answer.results.has_violation() {
-        writeln!(err, "netsplit: a property of the protocol was violated; `netsplit sweep` shows which one")?;
-    }
     let failed = |operations| answer.answers.figures(&Question { operations, ..answer.question }).unanswered;
     let others = failed(Operations::All) - failed(answer.question.operations);
     if others > 0 && arguments.of.is_some() && !answer.checked.is_empty() {
@@ -193,5 +195,5 @@ fn conclude(arguments: &AskArguments, answer: &Answer<'_>, err: &mut dyn Write) 
     for (requirement, checked) in &unmet {
         writeln!(err, "netsplit: {}", checked.sentence(requirement))?;
     }
-    Ok(Exit::of_run(answer.results.has_violation() || !unmet.is_empty(), true))
+    Ok(Exit::of_result(!unmet.is_empty(), true))
 }

@@ -60,5 +60,5 @@ pub(super) fn review(arguments: &ReviewArguments, out: &mut dyn Write, err: &mut
     let is_finished = report.runs().iter().all(|run| run.problem.is_none());
     let is_modelled = report.ignored.is_empty() && (size.is_none() || review.unknown_limits().is_none());
     let is_violated = !breaches.is_empty() || size.is_some_and(|size| !size.is_enough);
-    Ok(Exit::of_run(is_violated, is_finished && is_modelled).unless(doubt, err)?)
+    Ok(Exit::of_result(is_violated, is_finished && is_modelled).unless(doubt, err)?)
 }

@@ -5,9 +5,8 @@
 
 use netsplit_checkers::evidence::Answers;
 use netsplit_checkers::history::History;
-use netsplit_checkers::search::judge_with;
-use netsplit_checkers::session::Sessions;
 use netsplit_checkers::verdict::{Consistency, Verdict};
+use netsplit_scenarios::assessment::ClientHistory;
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::history::{Moment, OpRow, Operation, Outcome};
 use netsplit_sim::id::{NodeId, ProcessId, Step};
@@ -79,7 +78,8 @@ impl Clients {
             returned: call.answer.clone().map(|(requests, outcome)| (moment(2 * requests), outcome)),
         });
         let history = History::new(rows.map(|row| judge::operation(&row, Step(0))).collect());
-        let history = history.expect("a client that waits makes no request");
-        (judge_with(claim, &history, &Sessions::default(), BUDGET), Answers::of(history.operations()))
+        // No client gives up here, so each is one process.
+        let clients = ClientHistory::of_file(history.expect("a client that waits makes no request").into());
+        (clients.check(claim, BUDGET), Answers::of(clients.history.operations()))
     }
 }

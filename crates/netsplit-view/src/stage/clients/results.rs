@@ -1,5 +1,6 @@
 //! What a client has got, in words: `✗ write x=A: refused`.
 
+use netsplit_scenarios::assessment::goes_back;
 use netsplit_sim::event::EventKind;
 use netsplit_sim::history::{Function, OpRow, Operation, Outcome};
 use netsplit_sim::id::NodeId;
@@ -126,10 +127,7 @@ fn words(run: &dyn Run, row: &OpRow) -> (char, String, Answer) {
             Some(value) if stale_reads::is_stale(run, row) => {
                 ('!', say!("stale {value}", value), Answer::Unknown)
             }
-            // The history of a sequence is short enough for this.
-            Some(value) if run.names().is_some() && stale_reads::goes_back(run, row) => {
-                ('!', say!("back to {value}", value), Answer::Unknown)
-            }
+            Some(value) if goes_back(run, row) => ('!', say!("back to {value}", value), Answer::Unknown),
             Some(value) => ('✓', say!("got {value}", value), Answer::Done),
             None => ('✓', say!("done").to_owned(), Answer::Done),
         },

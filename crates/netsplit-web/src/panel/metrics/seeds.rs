@@ -6,7 +6,7 @@ use std::error::Error;
 use std::rc::Rc;
 
 use netsplit_checkers::search::Budget;
-use netsplit_explore::batch::{Batch, PointResults, Verdict};
+use netsplit_explore::batch::{Batch, Findings, PointResults};
 use netsplit_explore::sweep::{Plan, Seeds};
 use netsplit_scenarios::document::expectation::{Answer, Claim};
 use netsplit_scenarios::document::run_record::RunRecord;
@@ -182,7 +182,7 @@ const MEASURED: [(&str, Unit, &str); 3] = [
 ];
 
 /// Extracts a count from a run's verdict, if it has one.
-type Count = fn(&Verdict) -> Option<u64>;
+type Count = fn(&Findings) -> Option<u64>;
 
 /// The distributions of what went wrong.
 const COUNTED: [(&str, Count); 3] = [
@@ -192,8 +192,8 @@ const COUNTED: [(&str, Count); 3] = [
 ];
 
 /// Counts the violated protocol properties, plus consistency if it was violated.
-fn violations(run: &Verdict) -> Option<u64> {
-    let inconsistent = run.claims.iter().filter(|answer| **answer == Answer::Violation);
+fn violations(run: &Findings) -> Option<u64> {
+    let inconsistent = run.claims.iter().filter(|(_, answer)| *answer == Answer::Violation);
     Some((run.violated.len() + inconsistent.count()) as u64)
 }
 
@@ -273,8 +273,9 @@ fn reasons(app: &AppHandle, plan: &Plan, results: &PointResults) -> Html {
     html! { <ul class="seeds-links">{ for links }</ul> }
 }
 
-fn reason(run: &Verdict) -> Option<String> {
-    let inconsistent = run.claims.contains(&Answer::Violation).then_some(say!("not linearizable"));
+fn reason(run: &Findings) -> Option<String> {
+    let inconsistent =
+        run.claims.iter().any(|(_, answer)| *answer == Answer::Violation).then_some(say!("not linearizable"));
     let words: Vec<String> = run
         .violated
         .iter()

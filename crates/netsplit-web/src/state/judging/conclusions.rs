@@ -4,10 +4,11 @@ use std::sync::Arc;
 
 use netsplit_checkers::evidence::Judgement;
 use netsplit_checkers::history::History;
-use netsplit_checkers::search::{Budget, Search, begin};
+use netsplit_checkers::search::{Budget, Search};
 use netsplit_checkers::session::Sessions;
 use netsplit_checkers::verdict::{Consistency, Verdict};
 use netsplit_formats::history::alternatives::{Alternatives, Conclusion, CrossCheck};
+use netsplit_scenarios::assessment::ClientHistory;
 
 use super::judge::STEPS;
 
@@ -52,8 +53,9 @@ impl Conclusions {
 impl Claim {
     fn advance(&mut self) {
         let Some(check) = self.checks.first() else { return };
-        let search =
-            self.search.get_or_insert_with(|| begin(check.claim, Arc::clone(&check.history), Budget::USUAL));
+        let search = self.search.get_or_insert_with(|| {
+            ClientHistory::of_file(Arc::clone(&check.history)).begin(check.claim, Budget::USUAL)
+        });
         if let Some(verdict) = search.run(STEPS) {
             self.conclusion.add(&self.checks.remove(0), &verdict);
             self.search = None;

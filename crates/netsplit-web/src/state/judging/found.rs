@@ -2,6 +2,7 @@
 //! linearizability or regularity also stays valid for every extension of that history.
 
 use netsplit_checkers::verdict::{Consistency, Verdict};
+use netsplit_scenarios::assessment::is_lasting;
 use netsplit_sim::id::Step;
 
 use super::fingerprint::HistoryFingerprint;
@@ -27,11 +28,6 @@ const MOST: usize = 256;
 /// and again.
 const MOST_ROWS: usize = 100_000;
 
-/// Returns whether this is a violation that no later operation can undo. Only these two claims are prefix-closed.
-pub(super) fn lasts(what: Consistency, verdict: &Verdict) -> bool {
-    matches!(what, Consistency::Linearizable(_) | Consistency::Regular(_)) && verdict.witness().is_some()
-}
-
 impl Findings {
     /// The cached verdict for a history. `is_past` returns whether the history after some step is a prefix of it.
     pub fn of(
@@ -43,7 +39,9 @@ impl Findings {
         let own = || self.found.iter().filter(|found| found.what == what);
         let same = own().rev().find(|found| found.print == print);
         let found = same.or_else(|| {
-            own().filter(|found| lasts(what, &found.verdict)).find(|found| is_past(found.step, found.print))
+            own()
+                .filter(|found| is_lasting(what, &found.verdict))
+                .find(|found| is_past(found.step, found.print))
         });
         found.map(|found| &found.verdict)
     }

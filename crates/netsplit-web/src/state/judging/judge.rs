@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use netsplit_checkers::history::{History, Operation, Row};
-use netsplit_checkers::search::{Budget, Search, begin_linearizable, begin_regular};
-use netsplit_checkers::session::Sessions;
+use netsplit_checkers::search::{Budget, Search};
 use netsplit_checkers::verdict::{Consistency, Verdict, Witness};
 use netsplit_parts::Missing;
+use netsplit_scenarios::assessment::ClientHistory;
 use netsplit_sim::id::Step;
 use netsplit_view::history::claims::Standing;
 
@@ -22,9 +22,7 @@ pub struct HistoryToCheck {
     /// The last step that the history includes.
     pub step: Step,
     /// The history.
-    pub history: Arc<History>,
-    /// The client session that each process belongs to.
-    pub sessions: Sessions,
+    pub clients: ClientHistory,
 }
 
 /// The outcome of one slice of searching.
@@ -48,7 +46,7 @@ struct RunningCheck {
     what: Consistency,
     print: HistoryFingerprint,
     step: Step,
-    history: Arc<History>,
+    clients: ClientHistory,
     search: Box<dyn Search>,
     /// A violation that was found without an order for the operations before it. The search is now for that order.
     proof: Option<Witness>,
@@ -143,27 +141,22 @@ impl Judge {
         is_past: &dyn Fn(Step, HistoryFingerprint) -> bool,
     ) -> Option<Box<RunningCheck>> {
         let what = self.wanted(here, is_past)?;
-        let history = Arc::clone(&here.history);
-        let (sessions, budget) = (&here.sessions, Budget::USUAL);
         // Until its part has loaded, the claim is shown as being checked.
-        let search = begin_check(what, Arc::clone(&history), sessions, budget)?;
-        let (print, step) = (here.print, here.step);
-        Some(Box::new(RunningCheck { what, print, step, history, search, proof: None }))
+        let search = begin_check(&here.clients, what, Budget::USUAL)?;
+        let HistoryToCheck { print, step, clients } = here.clone();
+        Some(Box::new(RunningCheck { what, print, step, clients, search, proof: None }))
     }
 }
 
 /// `None` if the checker of this model has not loaded.
 pub(crate) fn begin_check(
+    clients: &ClientHistory,
     what: Consistency,
-    history: Arc<History>,
-    sessions: &Sessions,
     budget: Budget,
 ) -> Option<Box<dyn Search>> {
-    Some(match what {
-        Consistency::Linearizable(model) => begin_linearizable(model, &history, budget),
-        Consistency::Regular(model) => begin_regular(model, history, sessions, budget),
-        _ => (ALL_CHECKERS.get().ok()?.begin)(what, history, sessions, budget),
-    })
+    clients
+        .begin_usual(what, budget)
+        .or_else(|| Some((ALL_CHECKERS.get().ok()?.begin)(clients, what, budget)))
 }
 
 impl RunningCheck {
@@ -174,12 +167,12 @@ impl RunningCheck {
             (Some(proof), _) => Ok(Verdict::Violation(proof)),
             (None, Verdict::Violation(proof))
                 if proof.best.0.is_empty()
-                    && let Consistency::Linearizable(model) = self.what =>
+                    && matches!(self.what, Consistency::Linearizable(_))
+                    && let Some(before) = before(&self.clients.history, proof.stuck)
+                    && let Some(search) =
+                        self.clients.with(Arc::new(before)).begin_usual(self.what, Budget::USUAL) =>
             {
-                let Some(before) = before(&self.history, proof.stuck) else {
-                    return Ok(Verdict::Violation(proof));
-                };
-                self.search = begin_linearizable(model, &before, Budget::USUAL);
+                self.search = search;
                 self.proof = Some(proof);
                 Err(self)
             }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use netsplit_checkers::verdict::Consistency;
 use netsplit_parts::Missing;
-use netsplit_scenarios::assessment::Coverage;
+use netsplit_scenarios::assessment::{ClientHistory, Coverage, IncrementalCheck};
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::registry::judge;
@@ -16,7 +16,6 @@ use netsplit_view::history::claims::Standing;
 use netsplit_view::summary::{HistoryCheck, Summary};
 
 use super::fingerprint::HistoryFingerprint;
-use super::incremental::IncrementalCheck;
 use super::judge::{HistoryToCheck, Judge, Searched};
 
 /// The results known for a run's history up to its cursor.
@@ -87,7 +86,7 @@ impl LiveResults {
 
     /// The input for the history's view model.
     pub fn account(&self, run: &dyn Run) -> Option<Account> {
-        self.here().map(|here| Account::of_run(run, Arc::clone(&here.history)))
+        self.here().map(|here| Account::of_run(run, Arc::clone(&here.clients.history)))
     }
 
     /// The status of a claim at the cursor.
@@ -130,7 +129,11 @@ impl LiveResults {
         let moved = (!plays || is_outdated || self.waited > known / PER_FRAME) && self.come(run);
         let Some((_, here)) = &self.here else { return Searched::default() };
         let searched = self.judge.search(here, &is_past(run), goes_on);
-        if may_extend && !searched.pending && !self.has_tried && here.history.operations().len() >= LONG {
+        if may_extend
+            && !searched.pending
+            && !self.has_tried
+            && here.clients.history.operations().len() >= LONG
+        {
             self.has_tried = true;
             self.incremental = self.begin_incremental(run, here);
         }
@@ -141,7 +144,7 @@ impl LiveResults {
     fn begin_incremental(&self, run: &dyn Run, here: &HistoryToCheck) -> Option<IncrementalCheck> {
         let &[what] = self.asked() else { return None };
         let Standing::Known(verdict) = self.standing(run, what) else { return None };
-        IncrementalCheck::after(what, here, verdict, run)
+        IncrementalCheck::after(what, &here.clients, verdict, run)
     }
 
     /// Reads the part of the history that can be checked, and returns whether it changed.
@@ -157,9 +160,7 @@ impl LiveResults {
         }
         // Drop the old history first, so that the new one can reuse its memory.
         self.here = None;
-        let history = Coverage::history(run).map(Arc::new);
-        self.here = history
-            .map(|history| (seen, HistoryToCheck { print, step, history, sessions: judge::sessions(run) }));
+        self.here = ClientHistory::of(run).map(|clients| (seen, HistoryToCheck { print, step, clients }));
         true
     }
 }

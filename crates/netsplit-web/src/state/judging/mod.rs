@@ -7,12 +7,10 @@
 //! | checking one claim at a time | [`judge`] |
 //! | other readings of an imported file | [`conclusions`] |
 //! | following the cursor of a run | [`live`] |
-//! | incremental checks of a long history during playback | [`incremental`] |
 
 pub mod conclusions;
 pub mod fingerprint;
 pub mod found;
-pub mod incremental;
 pub mod judge;
 pub mod live;
 

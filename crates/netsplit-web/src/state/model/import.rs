@@ -5,11 +5,11 @@ use std::sync::Arc;
 use netsplit_checkers::evidence::Doubt;
 use netsplit_checkers::history::{History, Time};
 use netsplit_checkers::model::Model;
-use netsplit_checkers::session::Sessions;
 use netsplit_checkers::verdict::Consistency;
 use netsplit_formats::history::alternatives::Conclusion;
 use netsplit_formats::history::bad::BadHistory;
 use netsplit_formats::history::{self, Band, Imported, Names};
+use netsplit_scenarios::assessment::ClientHistory;
 use netsplit_sim::id::Step;
 use netsplit_view::history::Account;
 use netsplit_view::history::account::{Fault, FaultKind};
@@ -53,8 +53,11 @@ impl Import {
         let model = imported.model.unwrap_or(Model::Register);
         let mut judge = Judge::default();
         judge.ask(Consistency::of(model));
-        let here =
-            HistoryToCheck { print: print(&history), step: Step(0), history, sessions: Sessions::default() };
+        let here = HistoryToCheck {
+            print: print(&history),
+            step: Step(0),
+            clients: ClientHistory::of_file(history),
+        };
         Ok(Self {
             name: name.to_owned(),
             window: whole(&account),
@@ -108,7 +111,7 @@ impl Import {
         let mut found = false;
         while let Some(&what) = self.asked().iter().find(|what| self.standing(**what) == Standing::Checking) {
             if let Standing::Known(verdict) = self.judge.standing(what, &self.here, &is_past) {
-                self.conclusions.advance(what, &self.here.history, verdict);
+                self.conclusions.advance(what, &self.here.clients.history, verdict);
                 found |= self.conclusion(what).is_some();
             } else {
                 self.judge.search(&self.here, &is_past, &|| false);

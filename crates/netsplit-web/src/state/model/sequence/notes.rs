@@ -4,7 +4,6 @@ use std::error::Error;
 
 use netsplit_checkers::search::Budget;
 use netsplit_scenarios::open::open_read;
-use netsplit_scenarios::registry::judge;
 use netsplit_scenarios::sequence::transcript::Transcript;
 use netsplit_scenarios::sequence::{Draft, Verdict};
 use netsplit_view::format;
@@ -164,6 +163,5 @@ fn anomalies(draft: &Draft, checkers: &Checkers) -> Result<Vec<Anomaly>, Box<dyn
     const BUDGET: Budget = Budget(50_000);
     let mut run = open_read(&draft.played().record)?;
     run.seek(run.until())?;
-    let sessions = judge::sessions(&*run);
-    Ok(find_with(draft, &*run, &|claim, history| (checkers.begin)(claim, history, &sessions, BUDGET)))
+    Ok(find_with(draft, &*run, &|clients, claim| (checkers.begin)(clients, claim, BUDGET)))
 }

@@ -3,12 +3,11 @@
 
 use netsplit_checkers::linear::Incremental;
 use netsplit_checkers::verdict::{Consistency, Verdict};
-use netsplit_scenarios::registry::judge;
 use netsplit_sim::history::Moment;
 use netsplit_sim::run::Run;
 
-use super::found::lasts;
-use super::judge::HistoryToCheck;
+use super::ClientHistory;
+use crate::registry::judge;
 
 /// The incremental result for the operations that follow a fully checked history.
 pub struct IncrementalCheck {
@@ -20,12 +19,12 @@ pub struct IncrementalCheck {
 
 impl IncrementalCheck {
     /// Continues from this verdict on a prefix of the run; `None` if the verdict says nothing about what follows.
-    pub fn after(what: Consistency, here: &HistoryToCheck, verdict: &Verdict, run: &dyn Run) -> Option<Self> {
+    pub fn after(what: Consistency, here: &ClientHistory, verdict: &Verdict, run: &dyn Run) -> Option<Self> {
         let linearizable = match (what, verdict) {
             (Consistency::Linearizable(model), Verdict::Ok(order)) => {
                 Some(Incremental::after(model, &here.history, order)?)
             }
-            _ if lasts(what, verdict) => None,
+            _ if is_lasting(what, verdict) => None,
             _ => return None,
         };
         Self { linearizable, latest: latest(run)? }.follow(run)
@@ -50,4 +49,9 @@ impl IncrementalCheck {
 
 fn latest(run: &dyn Run) -> Option<(usize, Moment)> {
     run.history().iter().enumerate().next_back().map(|(place, row)| (place, row.invoked))
+}
+
+/// Returns whether this is a violation that no later operation can undo. Only these two claims are prefix-closed.
+pub fn is_lasting(what: Consistency, verdict: &Verdict) -> bool {
+    matches!(what, Consistency::Linearizable(_) | Consistency::Regular(_)) && verdict.witness().is_some()
 }
