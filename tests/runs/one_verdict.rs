@@ -4,7 +4,7 @@ use std::path::Path;
 use std::{fs, io};
 
 use netsplit_checkers::search::Budget;
-use netsplit_cli::Exit;
+use netsplit_cli::exit::Exit;
 use netsplit_explore::sweep::{Plan, Row};
 use netsplit_scenarios::document::expectation::{Answer, Claim, Expectation};
 use netsplit_scenarios::document::run_record::RunRecord;

@@ -63,6 +63,8 @@ pub enum Doubt {
     TwoOrders,
     /// A file's verdict depends on what its reads of nil mean.
     AmbiguousNil,
+    /// A file has a line that was meant as an operation, and could not be read.
+    DamagedLine,
     /// The claim would be violated if the requests that are stuck failed.
     StillWaiting,
     /// No request has met a fault that lasts, or any of those that have ended.
@@ -207,6 +209,7 @@ impl Doubt {
             Self::UncheckedReads => say!("no read after a write has a known result"),
             Self::TwoOrders => say!("the times and the order of the lines disagree"),
             Self::AmbiguousNil => say!("the verdict depends on what nil means"),
+            Self::DamagedLine => say!("an operation could not be read"),
             Self::StillWaiting => say!("requests were still waiting at the end, and may yet fail"),
             Self::UntestedFault => say!("a fault has met no request"),
             Self::Unobserved => say!(

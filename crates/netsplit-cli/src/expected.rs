@@ -31,6 +31,15 @@ pub(crate) fn check<'a>(
     expected.iter().map(one).collect()
 }
 
+/// Says how many expectations were not checked, if any, and what they are.
+pub(crate) fn note_skipped(count: usize, what: &str, err: &mut dyn std::io::Write) -> std::io::Result<()> {
+    match count {
+        0 => Ok(()),
+        1 => writeln!(err, "netsplit: 1 expectation was not checked: it is {what}"),
+        _ => writeln!(err, "netsplit: {count} expectations were not checked: they are {what}"),
+    }
+}
+
 impl Checked<'_> {
     /// Whether the run is as expected.
     pub(crate) fn is_met(&self) -> bool {

@@ -3,13 +3,14 @@
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result, anyhow, bail};
+use anyhow::{Context, Result, anyhow, bail, ensure};
 use netsplit_formats::content::Content;
 use netsplit_formats::history::bad::BYTES;
 use netsplit_formats::{service_map, trace};
 use netsplit_scenarios::document::error::{LinkError, OpenError};
 use netsplit_scenarios::document::limits;
 use netsplit_scenarios::edit::code;
+use netsplit_scenarios::expect::is_general;
 use netsplit_scenarios::input::is_sequence_file;
 use netsplit_scenarios::input::links_in_text::first_link;
 use netsplit_scenarios::input::{text, warnings};
@@ -19,6 +20,7 @@ use netsplit_scenarios::sequence;
 
 use crate::arguments::SetArguments;
 use crate::diagnostics;
+use crate::expected;
 use crate::file_kind;
 use crate::files;
 
@@ -49,10 +51,17 @@ pub(crate) struct Design {
 
 impl Design {
     fn of(opened: Opened, file: Option<&(String, String)>) -> Self {
-        let is_guessed = file.is_some_and(|(_, text)| service_map::has_doubtful_guesses(text));
-        let doubt = "the map rests on doubtful guesses; answer them in the flowchart, or accept them with \
-                     `netsplit export --format flowchart`";
-        Self { opened, doubt: is_guessed.then_some(doubt) }
+        let doubt = file.and_then(|(_, text)| service_map::doubt(text)).map(|doubt| match doubt {
+            service_map::Doubt::Guesses => {
+                "the map rests on doubtful guesses; answer them in the flowchart, or accept them with \
+                 `netsplit export --format flowchart`"
+            }
+            service_map::Doubt::UnreadSettings => {
+                "the map lacks the settings in the labels; write it with `netsplit export --format flowchart`, and \
+                 set them in its comments"
+            }
+        });
+        Self { opened, doubt }
     }
 }
 
@@ -80,9 +89,8 @@ fn timed(opened: Opened, err: &mut dyn Write) -> Result<Opened> {
     if opened.record.scenario.extension.sequence.is_some() {
         bail!("a sequence is one run, and its time is artificial; pass it to run, check, export or picture");
     }
-    if opened.item.is_none() && !opened.record.expect.is_empty() {
-        writeln!(err, "netsplit: the expectations were not checked: only `netsplit run` checks them")?;
-    }
+    let own = if opened.item.is_none() { opened.record.expect.len() } else { 0 };
+    expected::note_skipped(own, "only for `netsplit run`", err)?;
     Ok(opened)
 }
 
@@ -104,13 +112,20 @@ fn open_read(
     if opened.record.scenario.extension.sequence.is_some() && !set.set.is_empty() {
         bail!("a sequence has its own settings: add a `set` line to it, and leave out --set");
     }
-    let has_own_expectations = opened.item.is_none() && !opened.record.expect.is_empty();
+    if let Some((name, text)) = file.as_ref().filter(|(_, text)| Content::of(text) == Content::Document) {
+        let ambiguities = warnings::ambiguities(text, &opened.record).join(" ");
+        ensure!(
+            ambiguities.is_empty(),
+            "{name} can be read in two ways. {} To keep it as it is, open it on the page and save it.",
+            diagnostics::visible(&ambiguities)
+        );
+    }
+    let own = if opened.item.is_none() { opened.record.expect.clone() } else { Vec::new() };
     set.apply(&mut opened)?;
-    if has_own_expectations && opened.record.expect.is_empty() {
-        writeln!(
-            err,
-            "netsplit: the expectations were not checked: they are about the scenario's own settings; leave out --set"
-        )?;
+    if !own.is_empty() && opened.record.expect.is_empty() {
+        opened.record.expect = own.iter().filter(|it| is_general(it)).cloned().collect();
+        let skipped = own.len() - opened.record.expect.len();
+        expected::note_skipped(skipped, "about the scenario's own settings; leave out --set", err)?;
     }
     diagnostics::remarks(&warnings::of_settings(&set.names(), &opened.record.scenario), err)?;
     let hint = set.preset().and_then(|chosen| warnings::of_preset(chosen, &opened.record.scenario));

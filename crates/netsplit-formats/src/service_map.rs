@@ -18,10 +18,20 @@ pub fn read(text: &str) -> Result<(RunRecord, Vec<String>), Problem> {
     Ok((run_of(&imported)?, imported.lines()))
 }
 
-/// Whether a text is a flowchart of which the import has a question.
-pub fn has_doubtful_guesses(text: &str) -> bool {
-    Content::of(text) == Content::Flowchart
-        && mermaid::import(text).is_ok_and(|imported| imported.readings.iter().any(|it| it.is_doubtful))
+/// Why the map of a flowchart may not be the one that its author meant.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Doubt {
+    /// The import has a question.
+    Guesses,
+    /// A label has a setting that was not read.
+    UnreadSettings,
+}
+
+/// The doubt about a text, if it is a flowchart.
+pub fn doubt(text: &str) -> Option<Doubt> {
+    let imported = (Content::of(text) == Content::Flowchart).then(|| mermaid::import(text))?.ok()?;
+    let guesses = imported.readings.iter().any(|it| it.is_doubtful).then_some(Doubt::Guesses);
+    guesses.or(imported.has_unread_settings.then_some(Doubt::UnreadSettings))
 }
 
 /// A run of an imported flowchart, with the default load.

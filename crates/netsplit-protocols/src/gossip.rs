@@ -248,7 +248,7 @@ impl Describe for Gossip {
         crate::papers::GOSSIP
     }
 
-    fn most_requests() -> Option<u32> {
+    fn most_requests(_config: &Self::Config) -> Option<u32> {
         None
     }
 

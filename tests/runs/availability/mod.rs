@@ -47,6 +47,7 @@ fn as_the_oracle(stream: &StreamReport) -> (oracle::Verdict, Vec<oracle::Outage>
         Verdict::Straggling(_) => Row::SomeHaveWaited,
         Verdict::ServedSince(_) | Verdict::SomeFailed => Row::HadFailure,
         Verdict::Recovered(length) => Row::AvailableAgainAfter(length.0),
+        Verdict::PartlyServed => Row::SomeGetNoAnswer,
         Verdict::NotTriedAgain => Row::WasUnavailable,
         Verdict::SomeFail(ppm) | Verdict::MostFail(ppm) => {
             Row::FailNow { failed: ppm.into(), ended: 1_000_000 }

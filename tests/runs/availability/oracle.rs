@@ -55,6 +55,7 @@ pub(super) enum Verdict {
     NoAnswerFor,
     WasUnavailable,
     FailNow { failed: u64, ended: u64 },
+    SomeGetNoAnswer,
     AvailableAgainAfter(u64),
     HadFailure,
     SomeHaveWaited,
@@ -336,14 +337,22 @@ fn verdict_after(
     let failures: Vec<&Event> = ends.iter().filter(|e| e.kind == Kind::Failed).collect();
     let explained = failures.iter().filter(|f| is_explained(f, outages)).count();
     let longest = reported(outages, facts).map(Wait::length).max();
+    let is_between_outages = |time: u64| {
+        reported(outages, facts).any(|o| o.to <= time)
+            && reported(outages, facts).all(|o| !(o.from..o.to).contains(&time))
+    };
     if is_busy(&counted) && failed > 0 {
         Verdict::FailNow { failed, ended: last_second(&counted).count() as u64 }
+    } else if facts.all_faults_ended_at.is_none()
+        && late_arrivals(events, ends, facts.now).any(is_between_outages)
+    {
+        Verdict::SomeGetNoAnswer
     } else if let Some(length) = longest.filter(|&length| length >= SECOND || 2 * explained >= failures.len())
     {
         Verdict::AvailableAgainAfter(length)
     } else if !failures.is_empty() {
         Verdict::HadFailure
-    } else if some_have_waited(events, ends, facts.now) {
+    } else if late_arrivals(events, ends, facts.now).next().is_some() {
         Verdict::SomeHaveWaited
     } else if !client_was_served {
         Verdict::NoAnswerYet
@@ -358,10 +367,12 @@ fn late_after(events: &[Event]) -> u64 {
     SECOND.max(3 * latencies.max().unwrap_or(0))
 }
 
-fn some_have_waited(events: &[Event], ends: &[Event], now: u64) -> bool {
+fn late_arrivals(events: &[Event], ends: &[Event], now: u64) -> impl Iterator<Item = u64> {
     let limit = late_after(ends);
     let ended: BTreeSet<usize> = ends.iter().map(|e| e.request).collect();
-    events.iter().any(|e| e.kind == Kind::Arrived && e.time + limit < now && !ended.contains(&e.request))
+    let is_late =
+        move |e: &&Event| e.kind == Kind::Arrived && e.time + limit < now && !ended.contains(&e.request);
+    events.iter().filter(is_late).map(|e| e.time)
 }
 
 /// Outages do not overlap, so if any explains a failure, the last to begin before it does.

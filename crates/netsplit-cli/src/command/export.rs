@@ -1,6 +1,7 @@
 //! `netsplit export`: exports a run or a history for another tool.
 
 use std::io::Write;
+use std::sync::Arc;
 
 use anyhow::{Result, bail, ensure};
 use netsplit_checkers::search::{Budget, judge};
@@ -8,8 +9,10 @@ use netsplit_checkers::verdict::Consistency;
 use netsplit_formats::history::reading::Reading;
 use netsplit_formats::mermaid::{self, Diagram};
 use netsplit_formats::{jepsen, porcupine, service_map, shiviz, trace};
+use netsplit_scenarios::assessment::ClientHistory;
 use netsplit_scenarios::document::limits;
 use netsplit_scenarios::link::{self, Opened, Position};
+use netsplit_scenarios::registry::judge;
 use netsplit_scenarios::sequence;
 use netsplit_sim::run::Run;
 
@@ -56,11 +59,31 @@ fn to(arguments: &ExportArguments, out: &mut dyn Write, err: &mut dyn Write) -> 
             if format.is_of_clients() {
                 let name = report::name(&opened);
                 let case = Case::of_run(&name, &opened.record.scenario, &*run, arguments.model)?;
+                note_lost_verdict(&opened, &case, err)?;
                 return history(format, &case.of_key(key)?, out);
             }
             events(arguments, &opened, &*run, out, err)
         }
     }
+}
+
+/// No format says which processes are one client, and some models depend on that.
+fn note_lost_verdict(opened: &Opened, case: &Case, err: &mut dyn Write) -> Result<()> {
+    let claim = judge::shown_claim(&opened.record.scenario);
+    let Some(claim) = claim.filter(|claim| !matches!(claim, Consistency::Linearizable(_))) else {
+        return Ok(());
+    };
+    let exported = ClientHistory::of_file(Arc::clone(&case.clients.history));
+    let is_violated = |clients: &ClientHistory| clients.check(claim, Budget::USUAL).witness().is_some();
+    if is_violated(&case.clients) && !is_violated(&exported) {
+        writeln!(
+            err,
+            "netsplit: this run violates the model {}, but the export cannot show that, because it lacks the clients' \
+             sessions; check the run itself",
+            claim.name()
+        )?;
+    }
+    Ok(())
 }
 
 fn link(arguments: &ExportArguments, opened: &mut Opened, out: &mut dyn Write) -> Result<()> {

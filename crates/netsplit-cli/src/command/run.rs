@@ -10,6 +10,7 @@ use anyhow::{Context, Result};
 use netsplit_formats::mermaid::{self, Diagram};
 use netsplit_formats::{ExportError, shiviz, trace};
 use netsplit_scenarios::edit::code;
+use netsplit_scenarios::expect::{is_general, is_settled_by};
 use netsplit_scenarios::link::fingerprint::{Departure, Fingerprint};
 use netsplit_scenarios::link::{Opened, Position};
 use netsplit_scenarios::open::open;
@@ -73,7 +74,7 @@ fn once(arguments: &RunArguments, out: &mut dyn Write, err: &mut dyn Write) -> R
             opened.record.scenario.clients.iter_mut().for_each(|client| client.home = None);
         }
     }
-    let has_expectations = !opened.record.expect.is_empty();
+    let (mut expected, own_seed) = (opened.record.expect.clone(), opened.record.scenario.seed);
     let may_be_inconsistent = inconsistency::is_declared(&opened.record);
     let mut target = Target::settle(arguments.seed, arguments.until, &mut opened);
     let mut run = open(&opened.record)?;
@@ -81,18 +82,20 @@ fn once(arguments: &RunArguments, out: &mut dyn Write, err: &mut dyn Write) -> R
     target.reach(&opened, &mut *run, &mut progress)?;
     let departure = departure(&target, &*run)?;
     export(arguments, &opened, &*run, &mut progress, err)?;
+    let all = expected.len();
+    let is_reseeded = opened.record.scenario.seed != own_seed;
+    // The gallery tells the story of one seed.
+    expected.retain(|it| !is_reseeded || opened.item.is_none() && is_general(it));
+    expected.retain(|it| target == Target::End || is_settled_by(it, run.now()));
     // Check on a fork of the run, because checking moves the cursor.
-    let expected = if target == Target::End { &opened.record.expect[..] } else { &[] };
-    let checked = expected::check(&mut *run.fork(), &opened.record.scenario, expected)?;
+    let checked = expected::check(&mut *run.fork(), &opened.record.scenario, &expected)?;
     drop(progress);
-    if has_expectations && checked.is_empty() && !arguments.digest {
-        let why = match (&target, arguments.until) {
-            (_, Some(_)) => "they are about the whole run; leave out --until",
-            (Target::End, None) => "they are about the scenario's own seed; leave out --seed",
-            _ => "they are about the whole run, and the link points to a moment in it",
-        };
-        writeln!(err, "netsplit: the expectations were not checked: {why}")?;
-    }
+    let why = match (&target, arguments.until) {
+        (_, Some(_)) => "about the whole run; leave out --until",
+        (Target::End, None) => "about the scenario's own seed; leave out --seed",
+        _ => "about the whole run, and the link points to a moment in it",
+    };
+    expected::note_skipped(if arguments.digest { 0 } else { all - checked.len() }, why, err)?;
     diagnostics::report(&opened.record.scenario, &*run, err)?;
     let lines = sequence::results_of(&opened.record).filter(|_| target == Target::End);
     if run.names().is_some() && lines.is_none() {

@@ -1,6 +1,7 @@
 //! A threshold for a measure: `p99<50ms`.
 
 mod checked;
+mod group;
 mod scope;
 
 use std::collections::BTreeSet;
@@ -13,6 +14,7 @@ use netsplit_sim::time::SimDuration;
 use netsplit_view::metrics::answers::Operations;
 
 pub(crate) use checked::Checked;
+pub(crate) use group::Group;
 pub(crate) use scope::Scope;
 
 /// A measure, a comparison and a limit.
@@ -77,8 +79,23 @@ impl Requirement {
         if value == self.limit { self.allows_equal } else { (value < self.limit) == self.is_upper }
     }
 
-    /// Checks the strict value of each seed in each scope. The worst decides.
-    pub(crate) fn check(&self, scopes: &[Scope<'_>]) -> Checked {
+    /// Checks each scope, and unless one fails, each group. The worst decides.
+    pub(crate) fn check(&self, scopes: &[Scope<'_>], groups: &[Group<'_>]) -> Checked {
+        let of_scopes = self.check_scopes(scopes);
+        let breaches = groups.iter().filter_map(|group| Some((self.breach_in(group.requests)?, group)));
+        // Of equal ones, the first is the least specific.
+        match breaches.rev().max_by(|(one, _), (other, _)| one.total_cmp(other)) {
+            Some((value, group)) if of_scopes.judgement != Judgement::Fail => Checked {
+                judgement: Judgement::Fail,
+                value: Some(value),
+                reason: format!("{} ({})", self.found(Some(value), Judgement::Fail), group.title),
+            },
+            _ => of_scopes,
+        }
+    }
+
+    /// Checks the strict value of each seed in each scope.
+    fn check_scopes(&self, scopes: &[Scope<'_>]) -> Checked {
         let scopes = self.relevant(scopes);
         let mut findings = Vec::from_iter(scopes.iter().flat_map(|scope| self.findings(scope)));
         if !scopes.iter().all(|scope| scope.is_brief()) {
@@ -197,7 +214,7 @@ mod tests {
             reading.summary.latencies.record(SimDuration::from_millis(1));
             runs.add(seed, reading);
         }
-        requirement.check(&[Scope { operations: Operations::All, period: None, runs: vec![&runs] }])
+        requirement.check(&[Scope { operations: Operations::All, period: None, runs: vec![&runs] }], &[])
     }
 
     #[test]

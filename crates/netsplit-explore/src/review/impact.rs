@@ -27,6 +27,8 @@ pub struct Impact {
     pub writes: Aggregate,
     /// Those of the reads alone.
     pub reads: Aggregate,
+    /// The requests of each route while it lasted, with the name of the route.
+    pub by_route: Vec<(String, Summary)>,
     /// The routes that failed or were slow.
     pub routes: Vec<RouteImpact>,
     /// How the requests came out of it.
@@ -193,6 +195,10 @@ impl Review {
             during: point.aggregates[0].clone(),
             writes: point.aggregates[1].clone(),
             reads: point.aggregates[2].clone(),
+            by_route: routes
+                .clone()
+                .map(|(((name, _), all), _)| (name.to_owned(), all[0].pooled.clone()))
+                .collect(),
             routes: routes
                 .filter_map(|(((name, _), all), normal)| of_route(name, &all[0], &all[1..], &normal.pooled))
                 .collect(),

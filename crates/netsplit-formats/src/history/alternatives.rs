@@ -21,6 +21,8 @@ pub struct Alternatives {
     pub(super) histories: Vec<(Change, Arc<History>)>,
     /// Why the times, which contradict the lines, give no history.
     pub(super) bad_times: Option<BadHistory>,
+    /// The first line that was skipped although it resembles a row.
+    pub(super) damaged_line: Option<usize>,
     pub(super) is_initial_open: bool,
     /// Whether somebody else has decided which operations count as failed.
     pub(super) is_of_file: bool,
@@ -67,6 +69,13 @@ impl Alternatives {
 
     /// The conclusion before any cross-check.
     pub fn conclusion(&self, judgement: Judgement, history: &History, verdict: &Verdict) -> Conclusion {
+        if let Some(line) = self.damaged_line {
+            let hint = say!(
+                "Line {line} resembles an operation, but could not be read. Correct or remove it.",
+                line
+            );
+            return Conclusion { judgement: Judgement::Inconclusive(Doubt::DamagedLine), hints: vec![hint] };
+        }
         let Some(problem) = &self.bad_times else {
             let hint = hint_on_failed_write(history, verdict).filter(|_| self.is_of_file);
             return Conclusion { judgement, hints: Vec::from_iter(hint) };
@@ -81,6 +90,7 @@ impl Alternatives {
     /// The searches that could qualify a verdict on `history`.
     pub fn cross_checks(&self, claim: Consistency, history: &History, verdict: &Verdict) -> Vec<CrossCheck> {
         let matters = |change: &Change| match verdict {
+            _ if self.damaged_line.is_some() => false,
             Verdict::Ok(_) => true,
             // The other changes only add constraints.
             Verdict::Violation(_) => *change == Change::ByTimes,

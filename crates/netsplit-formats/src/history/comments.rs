@@ -13,7 +13,8 @@ pub(crate) fn without_heading(text: &str) -> &str {
 pub(super) fn below_title(text: &str) -> Option<&str> {
     let (title, rest) = text.trim_start().split_once('\n')?;
     let rows = after_comments(rest);
-    let is_row = begins_with_row(text.trim_start()) || ["{:", "{\""].iter().any(|it| title.contains(it));
+    let is_row = begins_with_row(text.trim_start())
+        || ["{:", "{\"", ":type ", "\"type\""].iter().any(|it| title.contains(it));
     let is_title = !is_row && !title.starts_with(['#', '/']) && begins_with_row(rows);
     (is_title && is_history(rows) && !text.lines().any(log_line::holds_row)).then_some(rows)
 }

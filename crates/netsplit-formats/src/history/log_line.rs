@@ -32,6 +32,23 @@ pub(super) fn holds_row(text: &str) -> bool {
     start(text).is_some()
 }
 
+/// Whether a line without a row has most of one after its logger's name.
+pub(super) fn resembles_row(text: &str) -> bool {
+    let message = text.split_once(" - ").map_or(text, |(_, message)| message);
+    let is_type = |word: &str| TYPES.iter().any(|kind| kind[1..].eq_ignore_ascii_case(word.trim_prefix(':')));
+    match Vec::from_iter(message.split_whitespace().take(3))[..] {
+        [process, kind] => is_process(process) && kind.starts_with(':'),
+        [process, kind, function] if is_process(process) => {
+            kind.starts_with(':') || is_type(kind) || function.starts_with(':')
+        }
+        [first, second, third] => {
+            TYPES.contains(&first) && second.starts_with(':')
+                || TYPES.contains(&second) && third.starts_with(':')
+        }
+        _ => false,
+    }
+}
+
 /// The offset at which the row starts. Prefixes and logger names vary, but no other line has a process, a
 /// type and a function in sequence.
 fn start(text: &str) -> Option<usize> {

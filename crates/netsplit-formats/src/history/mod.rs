@@ -187,6 +187,10 @@ fn parsed(text: &str, reading: &Reading) -> Result<ParsedHistory, BadHistory> {
         Form::Lines => of_lines(text)?,
     };
     let mut parsed = joining::history(&halves, reading)?;
+    if other_lines > 0 {
+        let is_damaged = |text: &str| !log_line::holds_row(text) && log_line::resembles_row(text);
+        parsed.alternatives.damaged_line = text.lines().position(is_damaged).map(|index| index + 1);
+    }
     parsed.further_remarks.extend((clients.skipped > 0).then_some(Remark::SkippedMessages(clients.skipped)));
     Ok(ParsedHistory { other_lines: other_lines + titles, ..parsed })
 }

@@ -89,6 +89,8 @@ pub struct Imported {
     pub readings: Vec<Reading>,
     /// What else there is to say, a sentence each.
     pub remarks: Vec<String>,
+    /// Whether a label has a setting, such as a time, that the map does not have.
+    pub has_unread_settings: bool,
 }
 
 impl Imported {
@@ -138,7 +140,9 @@ pub fn import_with(text: &str, corrections: &Corrections) -> Result<Imported, Pr
     if found.next().is_some() {
         remarks.insert(0, say!("Only the first flowchart was read, at line {line}.", line));
     }
-    remarks.extend(quantities::remark(&chart));
+    let unread = quantities::remark(&chart);
+    let has_unread_settings = unread.is_some();
+    remarks.extend(unread);
     if !chart.skipped.is_empty() {
         let mut lines: Vec<String> = chart.skipped.iter().take(20).map(usize::to_string).collect();
         lines.extend((chart.skipped.len() > lines.len()).then(|| "…".to_owned()));
@@ -152,6 +156,7 @@ pub fn import_with(text: &str, corrections: &Corrections) -> Result<Imported, Pr
         readings,
         title: first.title.map(label::title).filter(|title| !title.is_empty()),
         remarks,
+        has_unread_settings,
     })
 }
 

@@ -35,7 +35,7 @@ impl Describe for QuorumReplication {
         crate::papers::QUORUM_REPLICATION
     }
 
-    fn most_requests() -> Option<u32> {
+    fn most_requests(_config: &Self::Config) -> Option<u32> {
         None
     }
 

@@ -50,7 +50,7 @@ impl Describe for Register {
         crate::papers::REGISTER
     }
 
-    fn most_requests() -> Option<u32> {
+    fn most_requests(_config: &Self::Config) -> Option<u32> {
         None
     }
 

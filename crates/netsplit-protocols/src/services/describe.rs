@@ -43,12 +43,8 @@ impl Describe for Services {
             .with_requests([kind::READ, kind::WRITE])
     }
 
-    fn most_requests() -> Option<u32> {
-        None
-    }
-
     /// Raft keeps its whole log.
-    fn most_requests_of(config: &Config) -> Option<u32> {
+    fn most_requests(config: &Config) -> Option<u32> {
         config.wiring.iter().any(|wiring| wiring.raft.is_some()).then_some(LOGGED_REQUESTS)
     }
 

@@ -59,8 +59,8 @@ impl Writes {
         let rows = &rows[..rows.len().min(count)];
         let gone = LastWrites::of(rows, run.step(), replicas).gone().collect();
         let mut writes = Self { gone, ..Self::default() };
-        if writes.lost().next().is_some() {
-            writes.set_stranded_aside(rows, returning(run).as_ref());
+        if writes.lost().next().is_some() && awaits_restart(run) {
+            writes.set_stranded_aside(rows, replicas, stored(run).ok().as_ref());
         }
         writes
     }
@@ -70,15 +70,17 @@ impl Writes {
         self.gone.iter().copied().filter(|(_, fate)| fate.is_loss())
     }
 
-    /// Without knowledge of what is `returning`, any write may.
-    fn set_stranded_aside(&mut self, rows: &[OpRow], returning: Option<&Replicas>) {
+    /// Without knowledge of what is `returning`, any write may. So may one whose key no running replica has, since a
+    /// hint could hold it.
+    fn set_stranded_aside(&mut self, rows: &[OpRow], running: &Replicas, returning: Option<&Replicas>) {
         let may_return = |(row, fate): &mut (Row, Fate)| {
             let write = rows[*row].operation;
             let has_it = |replicas: &Replicas| {
                 let mut held = replicas.get(&write.key).into_iter().flat_map(BTreeMap::values).flatten();
                 held.any(|number| Value::Number(*number) == write.value)
             };
-            matches!(fate, Fate::Lost { .. }) && returning.is_none_or(has_it)
+            let has_vanished = running.get(&write.key).is_none_or(|held| held.values().all(Vec::is_empty));
+            matches!(fate, Fate::Lost { .. }) && (has_vanished || returning.is_none_or(has_it))
         };
         self.stranded = self.gone.extract_if(.., may_return).map(|(row, _)| row).collect();
         let doubt = if returning.is_some() { Doubt::Stranded } else { Doubt::CannotRestart };
@@ -86,19 +88,15 @@ impl Writes {
     }
 }
 
-/// The values that may return with the crashed servers. After a failover none do, since the new leader's values prevail.
-fn returning(run: &dyn Run) -> Option<Replicas> {
+/// Whether values may return with crashed servers. After a failover none do, since the new leader's values prevail.
+fn awaits_restart(run: &dyn Run) -> bool {
     let is_crashed = |id| run.status(id) == Status::Crashed;
     let has_taken_over = |id| {
         let role = run.roles(id).last().filter(|_| !is_crashed(id));
         role.is_some_and(|(_, role)| run.facts().is_leader(*role))
     };
     let servers = || run.topology().servers();
-    if servers().any(is_crashed) && !servers().any(has_taken_over) {
-        stored(run).ok()
-    } else {
-        Some(Replicas::new())
-    }
+    servers().any(is_crashed) && !servers().any(has_taken_over)
 }
 
 /// The replicas' values. One that is down has those that it would restart with.

@@ -2,6 +2,7 @@
 
 mod count;
 mod now;
+mod reach;
 mod references;
 mod shown;
 mod standing;
@@ -20,6 +21,7 @@ use crate::open::open;
 pub(crate) use count::{count_faults, count_now, servers_showing};
 pub(crate) use now::duration;
 pub use now::missing_now;
+pub use reach::{is_general, is_settled_by};
 pub use references::{Scope, bad_reference};
 pub use shown::{field, log_labels};
 use standing::Standing;

@@ -45,14 +45,21 @@ pub struct BadControl {
     pub allowed: &'static str,
 }
 
-/// Panels that can be shown.
-pub const PANELS: [&str; 9] =
-    ["spacetime", "log", "history", "metrics", "events", "inspector", "settings", "script", "why"];
-
-/// All panels that a lesson can show. [`PANELS`] cannot grow, because its length is part of its type.
-pub fn panels() -> Vec<&'static str> {
-    [&PANELS[..], &["answers", "find", "traces"]].concat()
-}
+/// The panels that a lesson can show.
+pub(super) const PANELS: &[&str] = &[
+    "spacetime",
+    "log",
+    "history",
+    "metrics",
+    "events",
+    "inspector",
+    "settings",
+    "script",
+    "why",
+    "answers",
+    "find",
+    "traces",
+];
 
 impl Control {
     /// Parses a control without its `do:` prefix.
@@ -72,7 +79,7 @@ impl Control {
             "rest" if rest.is_empty() => Ok(Self::Rest),
             "reset" if rest.is_empty() => Ok(Self::Reset),
             "select" => rest.parse().map(Self::Select).map_err(|_| bad("expected n1, c1, etc.")),
-            "show" if panels().contains(&rest) => Ok(Self::Show(rest.to_owned())),
+            "show" if PANELS.contains(&rest) => Ok(Self::Show(rest.to_owned())),
             "show" => Err(bad(
                 "expected one of spacetime, log, history, metrics, answers, events, inspector, settings, script, \
                  why, find, traces",

@@ -13,7 +13,7 @@ use serde_json::Value;
 use super::action::{Done, LessonAction};
 use super::allowed_changes::{AllowedChanges, KNOWN};
 use super::content::{Lesson, LessonPlace};
-use super::control::{Control, panels, param};
+use super::control::{Control, PANELS, param};
 use super::{LessonError, digest};
 use crate::document::error::OpenError;
 use crate::document::expectation::Expectation;
@@ -123,8 +123,8 @@ pub(super) fn goal_name<'de, D: Deserializer<'de>>(from: D) -> Result<String, D:
 pub(super) fn panel<'de, D: Deserializer<'de>>(from: D) -> Result<Option<String>, D::Error> {
     let name = Option::<String>::deserialize(from)?;
     match &name {
-        Some(name) if !panels().contains(&name.as_str()) => {
-            Err(D::Error::custom(format!("“{name}” is not a panel; use one of {}", panels().join(", "))))
+        Some(name) if !PANELS.contains(&name.as_str()) => {
+            Err(D::Error::custom(format!("“{name}” is not a panel; use one of {}", PANELS.join(", "))))
         }
         _ => Ok(name),
     }

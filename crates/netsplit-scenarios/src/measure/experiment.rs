@@ -1,5 +1,6 @@
 //! Whether what a run is meant to measure has happened. Figures for a change that was refused look reassuring.
 
+use crate::registry::orders::is_already_so;
 use netsplit_sim::intervention::NoEffect;
 use netsplit_sim::order::{GivenOrder, OrderState};
 use netsplit_sim::property::CheckStatus;
@@ -77,6 +78,7 @@ fn of_order(run: &dyn Run, order: &GivenOrder) -> Option<String> {
     let server = name.unwrap_or_else(|| order.subject.to_string());
     let clause = match order.state {
         OrderState::Done => return None,
+        OrderState::Refused(note) if is_already_so(run.about(), note.rule) => return None,
         OrderState::Accepted | OrderState::Underway { .. } => {
             say!("the order about {server} at {at} is still open", server, at)
         }

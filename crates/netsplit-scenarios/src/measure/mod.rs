@@ -108,7 +108,7 @@ pub enum Period {
     During(usize),
     /// From its end to the next fault.
     After(usize),
-    /// Between two whole seconds of a run of at most four minutes.
+    /// Between two times. That is exact for whole seconds in a run of at most four minutes.
     Between(SimTime, SimTime),
 }
 

@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 use netsplit_checkers::measures::Quantile;
 use netsplit_sim::load::Load;
-use netsplit_sim::time::SimTime;
+use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::{say, told, word};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
@@ -147,8 +147,21 @@ impl Measure {
         !self.is_of_summary() && self.name != "recovered"
     }
 
+    /// For an upper limit on it: how many requests are beyond the limit, and the share that may be. `None` unless it
+    /// counts requests in that way.
+    pub fn excess(self, summary: &Summary, limit: f64) -> Option<(u64, f64)> {
+        match self.source {
+            Source::Percentile(Quantile(ppm)) => {
+                let slow = summary.latencies.count_above(SimDuration((limit * 1e9) as u64));
+                Some((slow + summary.failed(), 1.0 - f64::from(ppm) / 1e6))
+            }
+            Source::Requests(_) if self.unit == Unit::Share => Some((summary.failed(), limit)),
+            _ => None,
+        }
+    }
+
     /// Like [`of_summary`](Self::of_summary), for a threshold: a failed request is infinitely slow.
-    pub(crate) fn strict_of_summary(self, summary: &Summary) -> Option<f64> {
+    pub fn strict_of_summary(self, summary: &Summary) -> Option<f64> {
         match self.source {
             Source::Percentile(quantile) => summary.percentile_with_failures(quantile),
             Source::Mean if summary.failed() > 0 => Some(f64::INFINITY),

@@ -14,6 +14,12 @@ const TOLERANCE: f64 = 0.05;
 const LUCK: f64 = 0.01;
 /// This many slow requests beyond the tolerance can be chance.
 const STRAY: f64 = 2.0;
+/// The chance that a kind of request is common, and yet is missing among those that show what is normal.
+const MISSED: f64 = 5e-5;
+/// A system has become slower if most requests take this many times the normal median.
+const SLOWER: u64 = 3;
+/// A difference between two shares is believed if it is this many standard errors.
+const CERTAIN: f64 = 4.5;
 /// How soon an outage must begin to count as the effect of a fault, in a system that stays slow.
 const ONSET: SimDuration = SimDuration::from_secs(1);
 /// No request counts as slow below this.
@@ -54,6 +60,8 @@ struct Outcomes {
     all: u64,
     failed: u64,
     slow: u64,
+    /// Those that took several times the normal median.
+    above_median: u64,
 }
 
 impl Measurements {
@@ -83,15 +91,17 @@ impl Measurements {
         }
         // After a long pause, the answer says little about when the system was back.
         let outages = Vec::from_iter(ended.into_iter().map(|(_, it)| it).filter(|it| it.unobserved.0 == 0));
-        let outcomes = self.outcomes(selection, origin, next, slow(normal));
+        let outcomes = self.outcomes(selection, origin, next, normal);
         if outcomes.is_empty() {
             return Recovery::Unknown;
         }
         let answers_again = outages.iter().max_by_key(|it| it.length()).map_or(origin, |it| it.to);
         let allowed = share + TOLERANCE * (1.0 - share);
         let failures_end = end_of_trouble(&outcomes, |it| it.failed, allowed);
+        let allowed = allowed.max(unseen_share(normal));
         let slowness_end = end_of_trouble(&outcomes, |it| it.failed + it.slow, allowed)
-            .or_else(|| end_of_stray_slowness(&outcomes, failures_end?, allowed));
+            .or_else(|| end_of_stray_slowness(&outcomes, failures_end?, allowed))
+            .filter(|_| !has_higher_median(&outcomes, normal));
         match (failures_end, slowness_end) {
             (None, _) => Recovery::Never,
             (Some(time), None) => {
@@ -105,13 +115,8 @@ impl Measurements {
 
     /// The intervals between two times in which all requests have ended. In later ones only the quick requests
     /// have, which would look like a recovery.
-    fn outcomes(
-        &self,
-        selection: &Selection,
-        from: SimTime,
-        to: SimTime,
-        slow: SimDuration,
-    ) -> Vec<Outcomes> {
+    fn outcomes(&self, selection: &Selection, from: SimTime, to: SimTime, normal: &Summary) -> Vec<Outcomes> {
+        let limits = [slow(normal), far_above_median(normal)];
         let in_flight = self.in_flight.iter().filter(|request| selection.has(request.group));
         let (overdue, waiting): (Vec<_>, Vec<_>) = in_flight.partition(|request| request.is_overdue);
         let belongs = |request: &&InFlight| self.telemetry.belongs_at(request.arrived);
@@ -124,7 +129,8 @@ impl Measurements {
                 overdue.iter().map(belongs).filter(|at| (interval.start..end).contains(at)).count() as u64;
             let (all, failed) = (summary.ended() + overdue, summary.failed() + overdue);
             if end <= settled && all > 0 {
-                outcomes.push(Outcomes { end, all, failed, slow: summary.latencies.count_above(slow) });
+                let [slow, above_median] = limits.map(|limit| summary.latencies.count_above(limit));
+                outcomes.push(Outcomes { end, all, failed, slow, above_median });
             }
         }
         outcomes
@@ -134,6 +140,30 @@ impl Measurements {
 /// The latency above which a request is slow: twice the normal p99.
 fn slow(normal: &Summary) -> SimDuration {
     normal.percentile(Quantile(990_000)).map_or(SLOW_WITHOUT_BASELINE, |p99| (p99 + p99).max(NEVER_SLOW))
+}
+
+/// The greatest share of slow requests that the normal ones could have missed. With few of them, a rare long path
+/// would otherwise seem to be the fault's doing.
+fn unseen_share(normal: &Summary) -> f64 {
+    if normal.answered() == 0 { 0.0 } else { 1.0 - libm::pow(MISSED, 1.0 / normal.answered() as f64) }
+}
+
+fn far_above_median(normal: &Summary) -> SimDuration {
+    let median = normal.percentile(Quantile(500_000));
+    median.map_or(SLOW_WITHOUT_BASELINE, |median| SimDuration(SLOWER * median.0).max(NEVER_SLOW))
+}
+
+/// Whether most requests take far longer than they did, in the later half of the time. A high normal p99, as behind a
+/// cache, hides that from the count of slow requests. This is a test of two proportions.
+fn has_higher_median(outcomes: &[Outcomes], normal: &Summary) -> bool {
+    let later = outcomes[outcomes.len() / 2..].iter();
+    let (all, above) =
+        later.fold((0.0, 0.0), |(all, above), it| (all + it.all as f64, above + it.above_median as f64));
+    let (normal_all, normal_above) =
+        (normal.answered() as f64, normal.latencies.count_above(far_above_median(normal)) as f64);
+    let pooled = (above + normal_above) / (all + normal_all);
+    let error = (pooled * (1.0 - pooled) * (1.0 / all + 1.0 / normal_all)).sqrt();
+    2.0 * above > all && above / all - normal_above / normal_all > CERTAIN * error
 }
 
 /// The change point of a CUSUM (Page 1954): the time before which bad requests most exceed the `allowed` share.
@@ -170,8 +200,13 @@ mod tests {
 
     /// The end of the trouble, in intervals of ten requests with these numbers of failures.
     fn end(failures: &[u64]) -> Option<u64> {
-        let interval =
-            |(end, failed): (u64, &u64)| Outcomes { end: SimTime(end), all: 10, failed: *failed, slow: 0 };
+        let interval = |(end, failed): (u64, &u64)| Outcomes {
+            above_median: 0,
+            end: SimTime(end),
+            all: 10,
+            failed: *failed,
+            slow: 0,
+        };
         let outcomes = Vec::from_iter((1..).zip(failures).map(interval));
         end_of_trouble(&outcomes, |it| it.failed, TOLERANCE).map(|end| end.0)
     }

@@ -114,17 +114,21 @@ pub fn differing(replicas: &Replicas) -> Vec<u32> {
     replicas.iter().filter(|(_, held)| differs(held)).map(|(key, _)| *key).collect()
 }
 
-/// The replicas, with an empty entry for each key that a crash has taken from all of them. While a server is down, its
-/// disk may still have the key. Without a crash, a write that no replica has is on its way, as in a hint.
+/// The replicas, with an empty entry for each key that has left all running ones. Without a crash or a leader, a write
+/// that no replica has is on its way, as in a hint.
 pub fn with_vanished_keys(run: &dyn Run, mut replicas: Replicas) -> Replicas {
-    let servers = || run.topology().servers();
+    let servers = || run.topology().servers().filter(|id| run.status(*id) != Status::Crashed);
     let last_crash =
         run.script()[..run.applied()].iter().rfind(|it| matches!(it.what, Intervention::Crash(..)));
-    if let Some(crash) = last_crash
-        && servers().all(|id| run.status(id) != Status::Crashed)
-        && run.facts().shows_replicas()
-    {
-        for row in run.history().iter().take_while(|row| row.invoked.time <= crash.at) {
+    // Between the lines of a sequence, a leader has applied all that it has acknowledged.
+    let leads = |id| run.roles(id).last().is_some_and(|(_, role)| run.facts().is_leader(*role));
+    let until = if run.names().is_some() && servers().any(leads) {
+        Some(run.now())
+    } else {
+        last_crash.map(|it| it.at)
+    };
+    if let Some(until) = until.filter(|_| run.facts().shows_replicas()) {
+        for row in run.history().iter().take_while(|row| row.invoked.time <= until) {
             if matches!(row.operation.function, Function::Write | Function::Cas)
                 && matches!(row.returned_by(run.step()), Some((_, history::Outcome::Ok(_))))
             {

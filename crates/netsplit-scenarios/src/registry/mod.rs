@@ -7,6 +7,7 @@ pub mod judge;
 pub mod labels;
 pub(crate) mod log_tables;
 mod multi_paxos;
+pub(crate) mod orders;
 pub(crate) mod outline;
 mod pbft;
 pub mod presets;

@@ -20,17 +20,24 @@ pub(crate) use real_systems::missing_replicas;
 /// Further warnings are only counted.
 const MOST: usize = 10;
 
+/// What can be read in two ways in the JSON of a scenario that Netsplit has not written itself.
+pub fn ambiguities(text: &str, record: &RunRecord) -> Vec<String> {
+    let document = json::parse(text).ok().filter(|document| document.get("engine").is_none());
+    shortened(document.map(|document| misreadings(text, &document, record)).unwrap_or_default())
+}
+
+fn misreadings(text: &str, document: &serde_json::Value, record: &RunRecord) -> Vec<String> {
+    let repeated = repeated_keys::find(&json::strict(text)).into_iter().flatten();
+    let repeated = repeated
+        .map(|place| say!("{place} is given twice, and only the last one counts; merge them.", place));
+    repeated.chain(units::implausible(document, &record.scenario)).collect()
+}
+
 /// The warnings about the JSON of a scenario, a map or an exercise, given the record that was read from it.
 pub fn of_file(text: &str, record: &RunRecord) -> Vec<String> {
-    let (Ok(document), Ok(repeated)) = (json::parse(text), repeated_keys::find(&json::strict(text))) else {
-        // Such a text does not open, and the error says why.
-        return Vec::new();
-    };
-    let repeated = repeated
-        .iter()
-        .map(|place| say!("{place} is given twice, and only the last one counts; merge them.", place));
-    let mut warnings = Vec::from_iter(repeated);
-    warnings.extend(units::implausible(&document, &record.scenario));
+    // Such a text does not open, and the error says why.
+    let Ok(document) = json::parse(text) else { return Vec::new() };
+    let mut warnings = misreadings(text, &document, record);
     warnings.extend(inert::settings(&document["params"], &record.scenario));
     warnings.extend(inert::preset(&document["params"], &record.scenario));
     warnings.extend(switches::notes(&document["params"], record));

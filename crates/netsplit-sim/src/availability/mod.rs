@@ -75,12 +75,13 @@
 //! 3. `NotTriedAgain`: it has an open outage.
 //! 4. `MostFail` or `SomeFail`: it is busy, and some requests of its last second failed. It is `MostFail` if
 //!    more than half did.
-//! 5. `Recovered`, with the longest outage: it had outages. If the longest was under 1 s, at least half of
+//! 5. `PartlyServed`: a request is late that arrived after an outage and in none, unless all faults have ended.
+//! 6. `Recovered`, with the longest outage: it had outages. If the longest was under 1 s, at least half of
 //!    the stream's failures must have occurred in an outage, or have arrived before an earlier one ended.
-//! 6. `ServedSince` or `SomeFailed`: it had a failure. It is `ServedSince` if an answer followed the last.
-//! 7. `Straggling`: it has a late request, overtaken or not.
-//! 8. `NoAnswerYet`: its client has never been served.
-//! 9. `Available`.
+//! 7. `ServedSince` or `SomeFailed`: it had a failure. It is `ServedSince` if an answer followed the last.
+//! 8. `Straggling`: it has a late request, overtaken or not.
+//! 9. `NoAnswerYet`: its client has never been served.
+//! 10. `Available`.
 //!
 //! # Special cases
 //!

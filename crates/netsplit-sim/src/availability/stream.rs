@@ -222,6 +222,16 @@ impl Stream {
         self.in_flight.front().map(|oldest| now.since(oldest.time)).filter(|age| self.usual.is_late(*age))
     }
 
+    /// Whether a request is late that arrived after one of these outages, and in none of them.
+    pub(super) fn has_late_request_between(&self, outages: &[Outage], now: SimTime) -> bool {
+        let mut late =
+            self.in_flight.iter().take_while(|request| self.usual.is_late(now.since(request.time)));
+        late.any(|request| {
+            let over = outages.partition_point(|outage| outage.to <= request.time);
+            over > 0 && outages.get(over).is_none_or(|next| request.time < next.from)
+        })
+    }
+
     /// The latest arrival of a request that has failed in the open wait.
     pub(super) fn latest_failed(&self) -> Option<SimTime> {
         self.wait?.failed.map(|(arrived, _)| arrived)

@@ -24,6 +24,8 @@ pub enum Verdict {
     SomeFailed,
     /// The length of its longest outage.
     Recovered(SimDuration),
+    /// It is served again after an outage, but some of its later requests get no answer.
+    PartlyServed,
     /// It failed during trouble that has ended, and has sent nothing since.
     NotTriedAgain,
     /// This share of its last second failed, at most half.
@@ -117,6 +119,11 @@ impl StreamReport {
         }
         let in_outages: u64 = self.ended.iter().map(|outage| outage.failures).sum();
         match self.longest().map(Outage::length) {
+            Some(_)
+                if healed.is_none() && stream.has_late_request_between(&self.ended[self.start_up..], now) =>
+            {
+                Verdict::PartlyServed
+            }
             Some(length) if length >= LONG || 2 * in_outages >= self.failed => Verdict::Recovered(length),
             _ if self.failed > 0 => stream.served_since.map_or(Verdict::SomeFailed, Verdict::ServedSince),
             _ => stream.straggler(now).map_or(Verdict::Available, Verdict::Straggling),

@@ -393,12 +393,8 @@ pub trait Describe: Protocol {
     }
     /// The number of attempts after which a [load](crate::extension::Users) stops, so that a log cannot exhaust the
     /// memory; `None` if the protocol's state does not grow with the number of requests.
-    fn most_requests() -> Option<u32> {
+    fn most_requests(_config: &Self::Config) -> Option<u32> {
         Some(crate::limits::LOGGED_REQUESTS)
-    }
-    /// That number for a run with these parameters.
-    fn most_requests_of(_config: &Self::Config) -> Option<u32> {
-        Self::most_requests()
     }
     /// Whether answered requests leave nothing behind, so that only those that time out count towards that number.
     fn compacts(_config: &Self::Config) -> bool {

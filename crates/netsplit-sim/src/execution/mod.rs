@@ -72,7 +72,7 @@ pub fn configure<P: Describe>(settings: &Settings, topology: Topology) -> Result
         configs.give(id, P::configure(&own, topology)?);
     }
     let unit = if P::compacts(configs.everybody()) { LoadLimit::Processes } else { LoadLimit::Attempts };
-    let load_limit = P::most_requests_of(configs.everybody()).map(unit);
+    let load_limit = P::most_requests(configs.everybody()).map(unit);
     let functions = [Function::Read, Function::Write, Function::Cas, Function::Add, Function::Remove];
     configs.unsupported = functions.into_iter().filter(|it| !P::supports(configs.everybody(), *it)).collect();
     let graph = P::map().map(|map| (map.graph)(configs.everybody()));

@@ -95,7 +95,9 @@ pub(super) fn grade(verdict: Verdict) -> (&'static str, Status) {
         Verdict::Available => ("available", Status::Ok),
         Verdict::NoAnswerYet | Verdict::Straggling(_) | Verdict::Stalled(_) => ("waiting", Status::Pending),
         Verdict::ServedSince(_) | Verdict::Recovered(_) => ("available-again", Status::Degraded),
-        Verdict::SomeFailed | Verdict::SomeFail(_) => ("partly-available", Status::Degraded),
+        Verdict::SomeFailed | Verdict::SomeFail(_) | Verdict::PartlyServed => {
+            ("partly-available", Status::Degraded)
+        }
         Verdict::NotTriedAgain => ("was-unavailable", Status::Degraded),
         Verdict::MostFail(_) => ("partly-available", Status::Failed),
         Verdict::Unavailable => ("unavailable", Status::Failed),
@@ -124,6 +126,7 @@ fn headline(streams: &[StreamReport]) -> Option<Finding> {
         Verdict::Recovered(_) => {
             say!("Available again after {time}", time = outage::length(worst.longest()?))
         }
+        Verdict::PartlyServed => say!("Some requests of {who} get no answer", who = who()),
         Verdict::NotTriedAgain => say!("Was unavailable for {who}", who = who()),
         Verdict::SomeFail(ppm) | Verdict::MostFail(ppm) if worst.group.is_read => {
             say!("{share} of reads fail now for {who}", share = requests::percent(ppm), who = who())

@@ -63,8 +63,8 @@ pub(super) fn ask(arguments: &AskArguments, out: &mut dyn Write, err: &mut dyn W
     let (cells, until) = (answers.cells(&question), run.now());
     let mut link = link::share(&opened.record, &Position::of(&*run), &[]);
     link.ask(question.to_string());
-    let requirements = Requirements::new(arguments, &question, &answers)?;
-    let queries = [queries(arguments, &answers, &cells), requirements.queries(&answers, until)].concat();
+    let requirements = Requirements::new(arguments, &question, &answers, &*run)?;
+    let queries = [queries(arguments, &answers, &cells), requirements.queries()].concat();
     let probe = Probe { until, queries, checks: correctness.checks(&opened.record, Budget::USUAL) };
     let results = measure(arguments, Task { record: opened.record.clone(), probe }, run)?;
     if let Some(reason) = results.stopped() {

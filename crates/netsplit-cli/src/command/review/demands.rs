@@ -5,11 +5,12 @@ use netsplit_checkers::evidence::{Evidence, Judgement};
 use netsplit_explore::batch::Runner;
 use netsplit_explore::review::{Impact, Report, Review};
 use netsplit_scenarios::measure::Recovery;
+use netsplit_scenarios::measure::Summary;
 use netsplit_scenarios::pausing::finish;
 use netsplit_view::metrics::answers::Operations;
 
 use crate::arguments::Demand;
-use crate::requirement::{Checked, Scope};
+use crate::requirement::{Checked, Group, Scope};
 
 const NO_FAULT: &str = "no fault was tried";
 
@@ -58,7 +59,11 @@ fn by_itself(demand: &Demand, review: &Review, report: &Report, runner: &impl Ru
         }
         Demand::Threshold(limit) => match &scopes(report)[..] {
             [] => unviolated(0, "no fault of a single server was tried"),
-            scopes => limit.check(scopes),
+            scopes => {
+                let routes = routes(report);
+                let groups = routes.iter().map(|(title, requests)| Group { title: title.clone(), requests });
+                limit.check(scopes, &Vec::from_iter(groups))
+            }
         },
         Demand::Capacity(rate) => match report.capacity() {
             None => {
@@ -97,6 +102,20 @@ fn scopes(report: &Report) -> Vec<Scope<'_>> {
         }));
     }
     scopes
+}
+
+/// For each fault of a single server: the requests of each route, with a title.
+fn routes(report: &Report) -> Vec<(String, Summary)> {
+    let mut routes = Vec::new();
+    for row in report.impacts.iter().filter(|row| row.case.is_single() && row.by_route.len() > 1) {
+        for (place, (name, _)) in row.by_route.iter().enumerate() {
+            let mut pooled = Summary::default();
+            let runs = report.runs().iter().filter(|run| run.case.is_like(&row.case));
+            runs.for_each(|run| pooled.merge(&run.by_route[place].1));
+            routes.push((format!("the route {name} while “{}”", row.case.title()), pooled));
+        }
+    }
+    routes
 }
 
 fn failed(reason: &str) -> Checked {

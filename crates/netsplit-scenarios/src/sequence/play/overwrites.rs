@@ -22,8 +22,8 @@ impl Player<'_> {
         if self.past.tracks_overwrites { self.run.replicas() } else { Replicas::new() }
     }
 
-    /// Remembers the values that were replaced after a step by a later write, before that was acknowledged. A write
-    /// that meets a value only afterwards has not built on it: the two were in conflict, and one is lost.
+    /// Remembers the values that were replaced after a step, by a write that was not yet acknowledged or that the same
+    /// named client made later. Any other write has not built on the value: the two were in conflict, and one is lost.
     pub(super) fn remember_overwrites(&mut self, before: &Replicas, since: Step) {
         if before.is_empty() {
             return;
@@ -35,9 +35,18 @@ impl Player<'_> {
                     now.get(key).and_then(|replicas| replicas.get(server)).map_or(&[][..], Vec::as_slice);
                 for gone in old.iter().filter(|value| !new.contains(value)) {
                     let gone = Operation::write(*key, *gone);
-                    let later = self.run.history().iter().skip_while(|row| row.operation != gone).skip(1);
-                    let overwriting =
-                        later.filter(|row| is_open_after(row, since) && leaves(&row.operation, *key, new));
+                    let rows = self.run.history();
+                    let own = rows.iter().find(|row| row.operation == gone);
+                    let names = &self.plan.names.clients;
+                    let follows = |row: &OpRow| {
+                        own.is_some_and(|own| own.client == row.client && own.invoked < row.invoked)
+                            && usize::from(row.client.index()) < names.len()
+                    };
+                    let overwriting = rows.iter().filter(|row| {
+                        (is_open_after(row, since) || follows(row))
+                            && row.operation != gone
+                            && leaves(&row.operation, *key, new)
+                    });
                     for pair in overwriting.map(|row| [gone, row.operation]) {
                         if !self.past.overwrites.contains(&pair) {
                             self.past.overwrites.push(pair);
