@@ -90,7 +90,7 @@ fn decisions(run: &dyn Run, record: &RunRecord) -> Vec<(&'static str, String)> {
     let liars = Vec::from_iter(run.topology().servers().map(|id| stage.facts(id).classes()));
     vec![
         ("digest", run.digest().to_string()),
-        ("faults", format!("{:?}", run.script())),
+        ("faults", format!("{:?}", run.fault_schedule())),
         ("leader", format!("{:?}", leader::of(run))),
         ("facts", format!("{:?}", run.facts())),
         ("verdicts", format!("{verdicts:?}")),
@@ -122,7 +122,7 @@ fn colours_letters_wording_and_language_change_no_run_and_no_verdict() {
             for (found, expected) in decisions(&*run, &record).into_iter().zip(expected) {
                 assert_eq!(found, expected, "{path}");
             }
-            strikes += usize::from(run.own_script().len() < run.script().len());
+            strikes += usize::from(run.own_script().len() < run.fault_schedule().len());
             refusals += run
                 .operator()
                 .orders()

@@ -34,7 +34,7 @@ fn each_strike_hits_whoever_leads_then_and_ends_on_the_same_server() {
             expected.extend([Some(leader); 2]);
         }
         run.seek(run.until()).unwrap();
-        assert_eq!(Vec::from_iter(run.script().iter().map(|entry| entry.what.target())), expected);
+        assert_eq!(Vec::from_iter(run.fault_schedule().iter().map(|entry| entry.what.target())), expected);
         assert_eq!(run.own_script(), []);
     }
 }
@@ -71,7 +71,7 @@ fn a_run_that_was_steered_and_edited_between_strikes_equals_the_replay_of_its_re
         record.follow(&run.own_script(), None);
         let mut replay = open(&RunRecord::from_json(&record.to_json()).unwrap()).unwrap();
         replay.seek(replay.until()).unwrap();
-        assert_eq!(run.script(), replay.script(), "seed {seed}");
+        assert_eq!(run.fault_schedule(), replay.fault_schedule(), "seed {seed}");
         assert_eq!((run.digest(), run.telemetry()), (replay.digest(), replay.telemetry()), "seed {seed}");
     }
 }

@@ -65,7 +65,7 @@ fn fork_another_way(golden: &Golden) {
 
 fn take_faults_out_and_put_them_back(golden: &Golden) {
     let (mut run, mut draw) = (golden.open(), draws(golden.number));
-    let script = run.script().to_vec();
+    let script = run.fault_schedule().to_vec();
     run.seek(run.until()).expect("it runs");
     for gone in 0..script.len().min(4) {
         let mut without = script.clone();

@@ -75,7 +75,7 @@ fn used(finding: &Finding) -> Bounds<usize> {
     let mut run = open(&finding.record).expect("it has run");
     run.seek_step(Step(finding.step)).expect("it has this step");
     let count = |is: fn(&Event) -> bool| run.past().filter(|event| is(event)).count();
-    let faults = run.script()[..run.applied()].iter();
+    let faults = run.fault_schedule()[..run.applied()].iter();
     Bounds {
         requests: run.history().len(),
         keys: BTreeSet::from_iter(run.history().iter().map(|row| row.operation.key)).len(),

@@ -1,6 +1,6 @@
 //! Values out of range are mistakes on their lines, and only the author of a script meets its limits.
 
-use netsplit_scenarios::sequence::{self, Verdict, code};
+use netsplit_scenarios::sequence::{self, LineStatus, code};
 use rayon::prelude::{IntoParallelIterator, ParallelIterator};
 
 use super::{finished, holds, play};
@@ -64,7 +64,7 @@ fn a_line_that_is_too_much_for_a_built_in_system_does_not_blame_its_script() {
         numbered(22, |n| format!("S{} crashes", n + 4)),
         numbered(475, |n| format!("S2 broadcasts {long}{n}"))
     ));
-    let last = played.lines.iter().find(|line| line.verdict != Verdict::Holds).unwrap();
+    let last = played.lines.iter().find(|line| line.verdict != LineStatus::Holds).unwrap();
     assert_eq!(
         last.sentences[0],
         "This is more than a server can hold or do at once; use fewer servers or lines."
@@ -84,7 +84,7 @@ fn a_flood_ends_its_line_and_leaves_a_run_that_replays() {
         let text = code::appended(&format!("script {servers}\n{line}\nheal"), &[cause, relay].concat());
         let played = sequence::play(&text).unwrap();
         let verdicts = Vec::from_iter(played.lines.iter().map(|line| line.verdict));
-        assert_eq!(verdicts, [Verdict::NotPlayed, Verdict::NotReached], "{text}");
+        assert_eq!(verdicts, [LineStatus::NotPlayed, LineStatus::NotReached], "{text}");
         assert_eq!(finished(&played.record).violations(), [], "{text}");
     }
 }

@@ -96,7 +96,7 @@ impl Case {
         for (id, (step, sent)) in &self.trace.sent {
             let event = self.run.event(*step).unwrap();
             let line = self.draft.result(self.draft.step_at_time(event.time)).unwrap();
-            let applied = (0..self.run.script().len())
+            let applied = (0..self.run.fault_schedule().len())
                 .rfind(|index| self.run.outcome(*index).unwrap().moment.step <= *step);
             let is_supplied = line
                 .supplied

@@ -1,13 +1,13 @@
 //! What each kind of line does. A released sequence keeps these results.
 
 use netsplit_scenarios::sequence::Draft;
-use netsplit_scenarios::sequence::Verdict::{self, Holds, Impossible, NotMet, NotPlayed, NotReached};
+use netsplit_scenarios::sequence::LineStatus::{self, Holds, Impossible, NotMet, NotPlayed, NotReached};
 use netsplit_sim::intervention::Intervention;
 
 use super::{finished, holds, play};
 
 /// Each case is a sequence, the verdict on its last line, and a part of what is said there. The other lines hold.
-fn check(start: &str, cases: &[(&str, Verdict, &str)]) {
+fn check(start: &str, cases: &[(&str, LineStatus, &str)]) {
     for (text, verdict, said) in cases {
         let lines = play(&format!("{start}; {text}")).lines;
         let (last, earlier) = lines.split_last().unwrap();

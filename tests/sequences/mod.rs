@@ -29,7 +29,7 @@ use std::path::Path;
 
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::sequence::{self, Played, Verdict};
+use netsplit_scenarios::sequence::{self, LineStatus, Played};
 use netsplit_sim::run::Run;
 
 /// Plays lines that semicolons may separate.
@@ -45,7 +45,7 @@ fn finished(record: &RunRecord) -> Box<dyn Run> {
 
 /// Checks that every line holds, and returns the run.
 fn holds(played: &Played) -> Box<dyn Run> {
-    assert!(played.lines.iter().all(|line| line.verdict == Verdict::Holds), "{:#?}", played.lines);
+    assert!(played.lines.iter().all(|line| line.verdict == LineStatus::Holds), "{:#?}", played.lines);
     finished(&played.record)
 }
 

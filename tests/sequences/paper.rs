@@ -1,6 +1,6 @@
 //! Figures 7 and 8 of the Raft paper. The paper's measurements are in `tables/elections.rs`.
 
-use netsplit_scenarios::sequence::Verdict;
+use netsplit_scenarios::sequence::LineStatus;
 
 use netsplit_scenarios::expect::field;
 
@@ -63,7 +63,7 @@ fn the_examples_of_changed_rules_are_impossible_or_harmless_without_their_flaw()
         assert_ne!(holds(&play(&text)).violations(), [], "{name}");
         let lines = text.lines().filter(|line| !line.starts_with("flaw") && !line.starts_with("expect"));
         let sound = play(&Vec::from_iter(lines).join("\n"));
-        let expected = if is_possible { Verdict::Holds } else { Verdict::Impossible };
+        let expected = if is_possible { LineStatus::Holds } else { LineStatus::Impossible };
         assert_eq!(sound.lines.last().unwrap().verdict, expected, "{name}");
         assert_eq!(super::finished(&sound.record).violations(), [], "{name}");
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_scenarios::sequence::{LineResult, Verdict};
+use netsplit_scenarios::sequence::{LineResult, LineStatus};
 use netsplit_seeds::few;
 use rayon::prelude::{IntoParallelIterator, ParallelIterator};
 
@@ -29,7 +29,7 @@ fn last_result(beginning: &str, lines: &str) -> LineResult {
 #[track_caller]
 fn check_holds(beginning: &str, lines: &str) {
     let last = last_result(beginning, lines);
-    assert_eq!(last.verdict, Verdict::Holds, "{beginning}\n{lines}\n{last:#?}");
+    assert_eq!(last.verdict, LineStatus::Holds, "{beginning}\n{lines}\n{last:#?}");
 }
 
 /// If a sentence about a line gives advice: its name, and the lines that follow it and then expect its effect.
@@ -94,13 +94,13 @@ fn following_the_advice_of_a_line_has_the_promised_effect() {
 fn who_can_be_elected_agrees_with_trying_each_server_that_does_not_lead() {
     let answers = |beginning: String| {
         let answer = last_result(&beginning, "who can be elected?");
-        assert_eq!(answer.verdict, Verdict::Holds, "{beginning}");
+        assert_eq!(answer.verdict, LineStatus::Holds, "{beginning}");
         let compare = |server: &str| {
             let own =
                 answer.sentences[1..].iter().find(|it| it.starts_with(server) && !it.contains(" leads, "))?;
             let is_said_to_win = own.contains("would win");
             let verdict = last_result(&beginning, &format!("{server} is elected")).verdict;
-            let expected = if is_said_to_win { Verdict::Holds } else { Verdict::Impossible };
+            let expected = if is_said_to_win { LineStatus::Holds } else { LineStatus::Impossible };
             assert_eq!(verdict, expected, "{beginning}\n{own}");
             Some(is_said_to_win)
         };
@@ -123,7 +123,7 @@ fn a_request_that_reaches_a_majority_with_a_rightful_leader_is_answered() {
             |server: &str| if has_leader { format!("{mended}; {server} is elected") } else { mended.clone() };
         let servers = SERVERS
             .into_iter()
-            .filter(|server| last_result(&ready(server), "heal").verdict == Verdict::Holds);
+            .filter(|server| last_result(&ready(server), "heal").verdict == LineStatus::Holds);
         let servers = Vec::from_iter(servers);
         assert!(!servers.is_empty(), "some server can lead:\n{mended}");
         for server in servers {

@@ -1,7 +1,7 @@
 //! A question gives nothing away, and has all that a student needs.
 
 use netsplit_scenarios::sequence::examples::EXAMPLES;
-use netsplit_scenarios::sequence::{Draft, Verdict, is_task};
+use netsplit_scenarios::sequence::{Draft, LineStatus, is_task};
 use netsplit_seeds::few;
 use netsplit_view::diagram::Story;
 use netsplit_view::diagram::story::{Aspect, Change};
@@ -183,7 +183,7 @@ fn a_setting_that_changes_the_answer_does_not_change_the_diagram() {
         ),
     ] {
         let [usual, changed] = ["", setting].map(|setting| draft(&format!("{system}; {setting}; {lines}")));
-        let holds = |draft: &Draft| draft.steps().iter().all(|line| line.verdict == Verdict::Holds);
+        let holds = |draft: &Draft| draft.steps().iter().all(|line| line.verdict == LineStatus::Holds);
         let description = |draft: &Draft| story(draft).description();
         assert_ne!(description(&usual), description(&changed), "{lines}");
         assert!(holds(&changed), "{lines}");

@@ -1,7 +1,7 @@
 //! Questions 1 to 3 of the Raft quiz. The logs and the answers are from Diego Ongaro's dissertation,
 //! "Consensus: Bridging Theory and Practice" (2014), appendix A.1: <https://github.com/ongardie/dissertation>.
 
-use netsplit_scenarios::sequence::Verdict;
+use netsplit_scenarios::sequence::LineStatus;
 
 use super::{holds, play};
 
@@ -9,7 +9,7 @@ const LEADER_OF_QUESTION_3: &str = "L: 1 1 3 3 3 5";
 
 fn check_impossible(rows: &str, reason: &str) {
     let result = play(&format!("raft; {rows}")).lines.remove(0);
-    assert!(result.verdict == Verdict::Impossible && result.sentences[0].contains(reason), "{result:?}");
+    assert!(result.verdict == LineStatus::Impossible && result.sentences[0].contains(reason), "{result:?}");
 }
 
 /// Log (d) has a hole, so it cannot be typed.

@@ -98,7 +98,7 @@ fn no_sequence_breaks_a_promise_and_each_replays_from_its_file() {
         let saved = RunRecord::from_json(&record.to_json()).unwrap();
         assert_eq!(finished(&saved).digest(), run.digest(), "{text}");
         // A replay that differed from the played run would miss a message or a timer that the schedule names.
-        let mut entries = run.script().iter().enumerate().filter(|(_, entry)| !entry.what.is_order());
+        let mut entries = run.fault_schedule().iter().enumerate().filter(|(_, entry)| !entry.what.is_order());
         assert_eq!(entries.find(|(index, _)| run.outcome(*index).unwrap().refused.is_some()), None, "{text}");
         let said =
             lines.iter().flat_map(|line| &line.sentences).filter(|it| it.ends_with("is acknowledged."));

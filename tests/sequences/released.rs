@@ -2,7 +2,7 @@
 
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::link::fragment::parse_fragment;
-use netsplit_scenarios::sequence::{self, Verdict, link};
+use netsplit_scenarios::sequence::{self, LineStatus, link};
 use serde_json::Value;
 
 use super::finished;
@@ -26,7 +26,7 @@ fn every_released_sequence_has_the_same_result_in_each_line() {
         let results = Value::from_iter(played.lines.iter().map(|line| line.verdict.name()));
         assert_eq!(results, row["results"], "{text}");
         let is_violated = !finished(&played.record).violations().is_empty();
-        let all_hold = played.lines.iter().all(|line| line.verdict == Verdict::Holds);
+        let all_hold = played.lines.iter().all(|line| line.verdict == LineStatus::Holds);
         let exit_code = match (is_violated, all_hold) {
             (true, _) => 1,
             (false, true) => 0,
@@ -73,9 +73,9 @@ fn a_saved_scenario_keeps_its_rules_and_the_results_of_its_lines() {
     for file in [include_str!("saved/two-phase-commit.json"), include_str!("saved/multi-paxos.json")] {
         let record = RunRecord::from_json(file).unwrap();
         let saved = sequence::results_of(&record).unwrap();
-        assert!(saved.iter().all(|line| line.verdict == Verdict::Holds), "{saved:#?}");
+        assert!(saved.iter().all(|line| line.verdict == LineStatus::Holds), "{saved:#?}");
 
         let mut today = sequence::play(&record.scenario.extension.sequence.as_ref().unwrap().text).unwrap();
-        assert_ne!(today.lines.pop().unwrap().verdict, Verdict::Holds);
+        assert_ne!(today.lines.pop().unwrap().verdict, LineStatus::Holds);
     }
 }

@@ -1,7 +1,7 @@
 //! Any script plays a sequence, and can add lines of its own.
 
 use netsplit_scenarios::document::run_record::RunRecord;
-use netsplit_scenarios::sequence::Verdict::{self, Holds, Impossible, NotMet, NotPlayed};
+use netsplit_scenarios::sequence::LineStatus::{self, Holds, Impossible, NotMet, NotPlayed};
 use netsplit_scenarios::sequence::help::topics;
 use netsplit_scenarios::sequence::{self, Draft, Played, code, completions};
 use netsplit_sim::describe::notation::{self, Names};
@@ -38,7 +38,7 @@ fn text(lines: &str, script: &str) -> String {
 }
 
 /// Checks that the last line has this verdict and says this, and that all others hold.
-fn check(lines: &str, script: &str, verdict: Verdict, words: &str) -> Played {
+fn check(lines: &str, script: &str, verdict: LineStatus, words: &str) -> Played {
     let played = sequence::play(&text(lines, script)).unwrap_or_else(|mistake| panic!("{lines}: {mistake}"));
     let (last, others) = played.lines.split_last().unwrap();
     assert!(others.iter().all(|line| line.verdict == Holds), "{lines}: {others:#?}");

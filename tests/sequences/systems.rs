@@ -1,7 +1,7 @@
 //! The six systems and the classics, on sequences that are grown from their own menus.
 
 use netsplit_scenarios::document::run_record::RunRecord;
-use netsplit_scenarios::sequence::Verdict::{self, Holds, Impossible, NotMet};
+use netsplit_scenarios::sequence::LineStatus::{self, Holds, Impossible, NotMet};
 use netsplit_scenarios::sequence::{self, Draft, Played, offers};
 use netsplit_script::classics;
 use netsplit_seeds::few;
@@ -58,7 +58,10 @@ fn check_replay(draft: &Draft) {
     let (run, saved) = (finished(record), RunRecord::from_json(&record.to_json()).unwrap());
     assert_eq!(finished(&saved).digest(), run.digest(), "{text}");
     // A replay that differed from the played run would miss a message or a timer that the schedule names.
-    assert!((0..run.script().len()).all(|index| run.outcome(index).unwrap().refused.is_none()), "{text}");
+    assert!(
+        (0..run.fault_schedule().len()).all(|index| run.outcome(index).unwrap().refused.is_none()),
+        "{text}"
+    );
     assert_eq!(sequence::results_of(&saved).as_ref(), Some(lines), "{text}");
 }
 
@@ -97,7 +100,7 @@ fn every_classic_plays_a_sequence() {
     });
 }
 
-fn last(lines: &str) -> (Verdict, String) {
+fn last(lines: &str) -> (LineStatus, String) {
     let played = play(lines);
     let (last, others) = played.lines.split_last().unwrap();
     assert!(others.iter().all(|line| line.verdict == Holds), "{lines}: {others:#?}");

@@ -1,6 +1,6 @@
 //! How tables are read and answered. A brute-force model judges the answers in `log_model/`.
 
-use netsplit_scenarios::sequence::{self, Draft, Verdict};
+use netsplit_scenarios::sequence::{self, Draft, LineStatus};
 
 use super::{holds, play};
 
@@ -118,7 +118,10 @@ fn impossible_logs_have_their_reason_and_their_entries_are_marked() {
     ] {
         let draft = draft(&format!("raft; {rows}"));
         let result = draft.result(1).unwrap();
-        assert!(result.verdict == Verdict::Impossible && result.sentences[0].contains(words), "{result:?}");
+        assert!(
+            result.verdict == LineStatus::Impossible && result.sentences[0].contains(words),
+            "{result:?}"
+        );
         assert_eq!(draft.marks(), marks, "{rows}");
     }
 }
@@ -126,7 +129,7 @@ fn impossible_logs_have_their_reason_and_their_entries_are_marked() {
 #[test]
 fn an_undecided_table_is_not_played_and_names_the_bounds_of_the_search() {
     let result = play("raft; A: 1; B: 1; C: 2 3; D: 5 5; E: 5 6").lines.remove(0);
-    assert_eq!(result.verdict, Verdict::NotPlayed);
+    assert_eq!(result.verdict, LineStatus::NotPlayed);
     assert!(result.sentences[0].contains("overwrite up to 3 logs"), "{result:?}");
 }
 
@@ -164,7 +167,7 @@ fn no_write_from_the_history_of_a_table_is_retried() {
 
 #[test]
 fn no_message_from_the_history_of_a_table_can_arrive_later() {
-    assert_eq!(play("raft; A: 1; B:; C:; entries from A reaches B").lines[1].verdict, Verdict::NotPlayed);
+    assert_eq!(play("raft; A: 1; B:; C:; entries from A reaches B").lines[1].verdict, LineStatus::NotPlayed);
 }
 
 #[test]
@@ -186,13 +189,13 @@ fn a_table_needs_neither_its_system_nor_a_line_for_each_row() {
 #[test]
 fn a_row_that_says_it_leads_does_so_or_makes_the_table_impossible() {
     for (rows, verdict, said) in [
-        ("A (leader, term 6): 1 1 4; B: 1 1; C (follower): 1", Verdict::Holds, "A leads term 6"),
-        ("A: 1 2 (leader); B: 1; C: 1", Verdict::Holds, "A leads term 2"),
-        ("A (leader): 1 2; B: 1 2 2; C: 1", Verdict::Holds, "A leads term 3"),
-        ("A (leader, term 1): 1; B: 2; C: 2", Verdict::Holds, "A leads term 1"),
-        ("A (leader, term 2): 1 2; B: 1 2 2; C: 1", Verdict::Impossible, "entry 3 of B, which it lacks"),
-        ("A (leader, term 1): 1 2; B: 1; C: 1", Verdict::Impossible, "its entry 2 is from a later term"),
-        ("A (leader): 1; B: 1 2", Verdict::Impossible, "lacked a majority"),
+        ("A (leader, term 6): 1 1 4; B: 1 1; C (follower): 1", LineStatus::Holds, "A leads term 6"),
+        ("A: 1 2 (leader); B: 1; C: 1", LineStatus::Holds, "A leads term 2"),
+        ("A (leader): 1 2; B: 1 2 2; C: 1", LineStatus::Holds, "A leads term 3"),
+        ("A (leader, term 1): 1; B: 2; C: 2", LineStatus::Holds, "A leads term 1"),
+        ("A (leader, term 2): 1 2; B: 1 2 2; C: 1", LineStatus::Impossible, "entry 3 of B, which it lacks"),
+        ("A (leader, term 1): 1 2; B: 1; C: 1", LineStatus::Impossible, "its entry 2 is from a later term"),
+        ("A (leader): 1; B: 1 2", LineStatus::Impossible, "lacked a majority"),
     ] {
         let result = play(&format!("raft; {rows}")).lines.remove(0);
         assert!(result.verdict == verdict && result.sentences[0].contains(said), "{rows}: {result:#?}");

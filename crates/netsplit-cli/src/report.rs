@@ -122,7 +122,7 @@ impl Report<'_> {
         let done = format!(
             "{} of {}",
             run.applied(),
-            format::count(run.script().len() as u64, "intervention", "interventions")
+            format::count(run.fault_schedule().len() as u64, "intervention", "interventions")
         );
         writeln!(out, "at {} of {}, step {}: {events}, {done}", run.now(), run.until(), run.step().0)?;
         writeln!(out, "digest {}", run.digest())

@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use netsplit_scenarios::document::limits;
 use netsplit_scenarios::document::run_record::RunRecord;
-use netsplit_scenarios::sequence::{LineResult, Verdict, link};
+use netsplit_scenarios::sequence::{LineResult, LineStatus, link};
 use netsplit_sim::history::{OpRow, Outcome};
 use netsplit_sim::run::Run;
 use netsplit_view::format;
@@ -18,7 +18,7 @@ pub(crate) fn write(lines: &[LineResult], out: &mut dyn Write) -> io::Result<()>
         let sign = line.sign();
         writeln!(out, "{sign} {:>3}  {}", line.number, visible(&line.text))?;
         let caption =
-            line.caption.iter().filter(|_| line.verdict == Verdict::Holds).map(|text| format!("“{text}”"));
+            line.caption.iter().filter(|_| line.verdict == LineStatus::Holds).map(|text| format!("“{text}”"));
         let heading = line.verdict.heading().map(str::to_owned);
         for sentence in heading.into_iter().chain(line.sentences.iter().cloned()).chain(caption) {
             writeln!(out, "         {}", visible(&sentence))?;

@@ -7,7 +7,7 @@ use netsplit_scenarios::link::Opened;
 use netsplit_scenarios::sequence::transcript::Transcript;
 use netsplit_scenarios::sequence::transcript::history::{Finding, Model, Operation, TypedHistory};
 use netsplit_scenarios::sequence::transcript::messages::Execution;
-use netsplit_scenarios::sequence::{self, Draft, Verdict};
+use netsplit_scenarios::sequence::{self, Draft, LineStatus};
 use serde_json::{Value, json};
 
 use crate::arguments::{ALL, CheckArguments, RunArguments};
@@ -63,7 +63,7 @@ pub(crate) fn run(arguments: &RunArguments, draft: &Draft, out: &mut dyn Write) 
         }
         sequence_report::write_link(record, out)?;
     }
-    Ok(Exit::of_result(is_surprise(draft)?, lines.iter().all(|line| line.verdict == Verdict::Holds)))
+    Ok(Exit::of_result(is_surprise(draft)?, lines.iter().all(|line| line.verdict == LineStatus::Holds)))
 }
 
 /// Whether a typed history fails the default model of `check`, although no line says what to expect of it.

@@ -78,7 +78,7 @@ impl Walk {
 /// The node at which an event happened; for an intervention, its target, if any.
 pub(crate) fn place(run: &dyn Run, event: &Event) -> Option<NodeId> {
     match event.kind {
-        EventKind::Intervene { index, .. } => run.script().get(index as usize)?.what.target(),
+        EventKind::Intervene { index, .. } => run.fault_schedule().get(index as usize)?.what.target(),
         _ => event.kind.node(),
     }
 }

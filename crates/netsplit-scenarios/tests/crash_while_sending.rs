@@ -119,7 +119,7 @@ fn under_random_crashes_while_sending_eager_broadcast_reaches_all_survivors_or_n
         let run = replayed(&record, random_crashes(&record, seed, 3));
         let (with, without) = informed(&*run);
         assert!(with + without < 5 && (with == 0 || without == 0), "seed {seed}: {with} and {without}");
-        for (index, entry) in run.script().iter().enumerate() {
+        for (index, entry) in run.fault_schedule().iter().enumerate() {
             let refused = run.outcome(index).expect("it is applied").refused;
             assert_eq!(refused.is_some(), matches!(entry.what, Intervention::Restart(_)), "seed {seed}");
         }
@@ -133,7 +133,7 @@ fn reliable_links_lose_nothing_of_a_sender_that_runs_or_crashed_earlier() {
     let later = Entry::new(BROADCAST_AT + SimDuration(1), entries[1].what.clone());
     for script in [vec![entries[1].clone()], vec![entries[0].clone(), later]] {
         let run = replayed(&record, script);
-        let dropped = run.outcome(run.script().len() - 1).expect("it is applied");
+        let dropped = run.outcome(run.fault_schedule().len() - 1).expect("it is applied");
         assert_eq!(dropped.refused, Some(NoEffect::OutsideModel));
     }
 }

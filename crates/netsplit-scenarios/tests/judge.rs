@@ -68,7 +68,7 @@ fn replicas_that_hold_the_same_do_not_differ() {
     let mut run = played("register/ap-last-writer-wins");
     assert_eq!(judge::differing(&run.replicas()), Vec::<u32>::new(), "after the heal");
     let behind_the_wall =
-        run.script().first().expect("a wall").at + netsplit_sim::time::SimDuration::from_millis(400);
+        run.fault_schedule().first().expect("a wall").at + netsplit_sim::time::SimDuration::from_millis(400);
     run.seek(behind_the_wall).expect("it has been there");
     assert_eq!(judge::differing(&run.replicas()), [0], "each side has a write of its own");
 }

@@ -94,7 +94,7 @@ fn every_list_of_faults_is_a_script_that_opens_on_every_scenario() {
     for (item, of_each) in combinations(one_in(4, gallery()), &[1, MOST_OF_A_KIND, u16::MAX]) {
         let record = with_faults(item, &profile(u64::from(of_each), FaultKind::ALL, of_each));
         let run = open(&record).unwrap_or_else(|error| panic!("{}: {error}", item.path));
-        assert_eq!(run.script().len(), record.script.len());
+        assert_eq!(run.fault_schedule().len(), record.script.len());
         let read = RunRecord::from_json(&record.to_json()).expect("what is written can be read");
         assert_eq!(read, record, "{}", item.path);
     }

@@ -35,7 +35,7 @@ impl FaultKind<'_> {
 /// The entry of a run's fault schedule at which a fault starts or ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Boundary {
-    /// Its position in [`Run::script`].
+    /// Its position in [`Run::fault_schedule`].
     pub entry: usize,
     /// Its time.
     pub at: SimTime,
@@ -54,7 +54,7 @@ pub struct Fault<'a> {
 
 /// The past and future faults of a run, in the order in which they start. Entries that had no effect are skipped.
 pub fn scheduled(run: &dyn Run) -> Vec<Fault<'_>> {
-    within(run, run.script().len())
+    within(run, run.fault_schedule().len())
 }
 
 /// The same up to the cursor. A fault that still lasts there has no end.
@@ -66,7 +66,7 @@ pub fn so_far(run: &dyn Run) -> Vec<Fault<'_>> {
 pub(crate) fn within(run: &dyn Run, entries: usize) -> Vec<Fault<'_>> {
     let mut faults: Vec<Fault<'_>> = Vec::new();
     let mut lasting: Vec<usize> = Vec::new();
-    for (entry, scheduled) in run.script().iter().enumerate().take(entries) {
+    for (entry, scheduled) in run.fault_schedule().iter().enumerate().take(entries) {
         let was_refused = run.outcome(entry).is_some_and(|applied| applied.refused.is_some());
         let Some(mut change) = scheduled.what.fault_change().filter(|_| !was_refused) else { continue };
         change.starts = change.starts && !run.simulator().sets_original_values(&scheduled.what);

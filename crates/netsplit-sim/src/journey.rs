@@ -77,7 +77,7 @@ impl dyn Run + '_ {
     /// The walls that cut a link just after a step, each with the moment at which it started to do so.
     pub fn cutting(&self, link: Link, step: Step) -> Vec<(WallId, Moment)> {
         let mut cutting: Vec<(WallId, Moment)> = Vec::new();
-        for (index, line) in self.script().iter().enumerate() {
+        for (index, line) in self.fault_schedule().iter().enumerate() {
             let Some(applied) = self.outcome(index).filter(|applied| applied.moment.step <= step) else {
                 break;
             };

@@ -11,7 +11,7 @@ use crate::note::Note;
 /// One order of the fault schedule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct GivenOrder {
-    /// Its position in [`Run::script`](crate::run::Run::script).
+    /// Its position in [`Run::fault_schedule`](crate::run::Run::fault_schedule).
     pub entry: usize,
     /// What was ordered.
     pub name: OrderName,

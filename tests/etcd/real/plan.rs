@@ -80,7 +80,7 @@ impl Plan {
         if let delay @ Some(_) = constant(&scenario.disk)? {
             steps.extend(scenario.topology().servers().map(|id| (SimTime::ZERO, Step::SlowDisk(id, delay))));
         }
-        for entry in &run.script()[..run.applied()] {
+        for entry in &run.fault_schedule()[..run.applied()] {
             steps.extend(step(&entry.what, &*run, &scenario)?.map(|step| (entry.at, step)));
         }
         steps.sort_by_key(|(at, _)| *at);

@@ -10,7 +10,7 @@ use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::link::{self, Position};
 use netsplit_scenarios::open::open;
 use netsplit_seeds::{at_least, scaled};
-use netsplit_sim::availability::{Availability, StreamReport, Verdict};
+use netsplit_sim::availability::{Availability, Service, StreamReport};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 use netsplit_view::summary::{Status, Summary};
@@ -42,18 +42,18 @@ pub(crate) fn check(name: &str, _: &RunRecord, run: &mut dyn Run) {
 fn as_the_oracle(stream: &StreamReport) -> (oracle::Verdict, Vec<oracle::Outage>) {
     use oracle::Verdict as Row;
     let verdict = match stream.verdict {
-        Verdict::Available => Row::Available,
-        Verdict::NoAnswerYet => Row::NoAnswerYet,
-        Verdict::Straggling(_) => Row::SomeHaveWaited,
-        Verdict::ServedSince(_) | Verdict::SomeFailed => Row::HadFailure,
-        Verdict::Recovered(length) => Row::AvailableAgainAfter(length.0),
-        Verdict::PartlyServed => Row::SomeGetNoAnswer,
-        Verdict::NotTriedAgain => Row::WasUnavailable,
-        Verdict::SomeFail(ppm) | Verdict::MostFail(ppm) => {
+        Service::Available => Row::Available,
+        Service::NoAnswerYet => Row::NoAnswerYet,
+        Service::Straggling(_) => Row::SomeHaveWaited,
+        Service::ServedSince(_) | Service::SomeFailed => Row::HadFailure,
+        Service::Recovered(length) => Row::AvailableAgainAfter(length.0),
+        Service::PartlyServed => Row::SomeGetNoAnswer,
+        Service::NotTriedAgain => Row::WasUnavailable,
+        Service::SomeFail(ppm) | Service::MostFail(ppm) => {
             Row::FailNow { failed: ppm.into(), ended: 1_000_000 }
         }
-        Verdict::Stalled(_) => Row::NoAnswerFor,
-        Verdict::Unavailable => Row::Unavailable,
+        Service::Stalled(_) => Row::NoAnswerFor,
+        Service::Unavailable => Row::Unavailable,
     };
     let outages = stream.outages().map(|outage| oracle::Outage {
         from: outage.from.0,

@@ -96,7 +96,7 @@ pub(super) fn facts(run: &dyn Run) -> Facts {
         FaultKind::Drift(_) => false,
         _ => fault.start.at.0 > 0 || fault.end.is_some_and(|end| end.at.0 <= 3_000_000_000),
     });
-    let entries = &run.script()[..run.applied()];
+    let entries = &run.fault_schedule()[..run.applied()];
     let orders = entries.iter().filter(|entry| entry.what.is_order()).map(|entry| entry.at.0);
     let ends: Option<Vec<u64>> = faults.iter().map(|fault| fault.end.map(|end| end.at.0)).collect();
     let given = run.operator().orders();
@@ -120,7 +120,7 @@ pub(super) fn facts(run: &dyn Run) -> Facts {
 
 fn first_disturbance(run: &dyn Run) -> Option<u64> {
     use Intervention::{Crash, Order, Pause, Request, SetWall};
-    run.script()[..run.applied()].iter().enumerate().find_map(|(index, entry)| {
+    run.fault_schedule()[..run.applied()].iter().enumerate().find_map(|(index, entry)| {
         let is_set_up =
             entry.at.0 == 0 && !matches!(entry.what, SetWall(..) | Crash(..) | Pause(_) | Order(..));
         let applied = run.outcome(index).filter(|applied| applied.refused.is_none())?;

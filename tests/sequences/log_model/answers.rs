@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use netsplit_scenarios::expect::field;
-use netsplit_scenarios::sequence::Verdict;
+use netsplit_scenarios::sequence::LineStatus;
 use netsplit_seeds::is_full;
 
 use super::super::{holds, play};
@@ -26,9 +26,9 @@ pub(super) fn logs_after(text: &str) -> Table {
 }
 
 /// The ordinary sequence that gives this table, or else the table's verdict.
-pub(super) fn history(table: &[Log]) -> Result<String, Verdict> {
+pub(super) fn history(table: &[Log]) -> Result<String, LineStatus> {
     let result = play(&typed(table)).lines.remove(0);
-    if result.verdict != Verdict::Holds {
+    if result.verdict != LineStatus::Holds {
         return Err(result.verdict);
     }
     let text = format!("raft {}; {}", table.len(), result.how.join("; "));

@@ -1,6 +1,6 @@
 //! Whether an entry can be lost after ordinary lines, which leave crashes, cuts and deposed leaders behind.
 
-use netsplit_scenarios::sequence::{self, Verdict};
+use netsplit_scenarios::sequence::{self, LineStatus};
 use netsplit_seeds::few;
 
 use super::answers::{logs_after, losses, survives};
@@ -26,7 +26,7 @@ const FORMS: [&str; 12] = [
 fn with_lines_if_they_hold(text: String, lines: &str) -> String {
     let longer = format!("{text}\n{lines}");
     let holds =
-        sequence::play(&longer).is_ok_and(|it| it.lines.iter().all(|line| line.verdict == Verdict::Holds));
+        sequence::play(&longer).is_ok_and(|it| it.lines.iter().all(|line| line.verdict == LineStatus::Holds));
     if holds { longer } else { text }
 }
 

@@ -7,7 +7,7 @@ mod tables;
 
 use std::collections::HashSet;
 
-use netsplit_scenarios::sequence::Verdict;
+use netsplit_scenarios::sequence::LineStatus;
 use netsplit_seeds::{few, is_full, one_in, scaled};
 
 use self::answers::{check_voters, history, losses, typed};
@@ -18,7 +18,8 @@ const SMALL: Size = Size { servers: 3, entries: 3, terms: 3 };
 
 /// Checks the table's verdict, and returns whether it can occur.
 fn check_verdict(table: &Table, possible: &HashSet<Table>) -> bool {
-    let expected = if possible.contains(&sorted(table.clone())) { Ok(()) } else { Err(Verdict::Impossible) };
+    let expected =
+        if possible.contains(&sorted(table.clone())) { Ok(()) } else { Err(LineStatus::Impossible) };
     assert_eq!(history(table).map(drop), expected, "{}", typed(table));
     expected.is_ok()
 }
@@ -144,7 +145,7 @@ fn few_tables_of_five_servers_that_obey_log_matching_are_undecided() {
         let table = tables::from_tree(&mut Dice::new(seed, 0), size);
         match history(&table) {
             Ok(_) => reached += 1,
-            Err(Verdict::Impossible) => impossible += 1,
+            Err(LineStatus::Impossible) => impossible += 1,
             Err(_) => undecided.push(typed(&table)),
         }
     }

@@ -1,6 +1,6 @@
 //! The rows of typed histories.
 
-use netsplit_scenarios::sequence::Verdict;
+use netsplit_scenarios::sequence::LineStatus;
 use netsplit_scenarios::sequence::transcript::history::Operation;
 use netsplit_seeds::few;
 use netsplit_view::sequence::Figure;
@@ -148,7 +148,7 @@ fn without_a_verdict_neither_an_expectation_nor_its_opposite_is_met() {
     ] {
         let draft = draft(&format!("history{rows}; expect {claim}; expect not {claim}"));
         for line in &draft.steps()[1..] {
-            assert!(line.verdict == Verdict::NotMet && line.sentences[0].contains(reason), "{line:?}");
+            assert!(line.verdict == LineStatus::NotMet && line.sentences[0].contains(reason), "{line:?}");
         }
         assert!(draft.steps().len() > 1);
     }

@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use netsplit_scenarios::sequence::Verdict;
+use netsplit_scenarios::sequence::LineStatus;
 use netsplit_seeds::few;
 use rayon::prelude::{IntoParallelIterator, ParallelIterator};
 
@@ -181,7 +181,7 @@ fn clocks_happened_before_cuts_and_orders_agree_with_the_graph_of_events() {
         };
         let right = holding(&expecting(true));
         let unmet =
-            draft(&expecting(false)).steps().iter().filter(|line| line.verdict == Verdict::NotMet).count();
+            draft(&expecting(false)).steps().iter().filter(|line| line.verdict == LineStatus::NotMet).count();
         assert_eq!(unmet, claims.len(), "{}", expecting(false));
 
         let (paths, events) = (model.paths(), &execution(&right).events);

@@ -9,7 +9,7 @@ mod messages_pictures;
 use netsplit_scenarios::sequence::transcript::Transcript;
 use netsplit_scenarios::sequence::transcript::history::TypedHistory;
 use netsplit_scenarios::sequence::transcript::messages::Execution;
-use netsplit_scenarios::sequence::{Draft, Verdict};
+use netsplit_scenarios::sequence::{Draft, LineStatus};
 
 /// The draft of lines that semicolons may separate.
 fn draft(text: &str) -> Draft {
@@ -20,7 +20,7 @@ fn draft(text: &str) -> Draft {
 fn holding(text: &str) -> Draft {
     let draft = draft(text);
     assert_eq!(draft.mistake(), None, "{text}");
-    let failed = draft.steps().iter().find(|line| line.verdict != Verdict::Holds);
+    let failed = draft.steps().iter().find(|line| line.verdict != LineStatus::Holds);
     assert_eq!(failed, None, "{text}");
     draft
 }

@@ -1,6 +1,6 @@
 //! How long a sequence takes to play, and whether that follows its length.
 
-use netsplit_scenarios::sequence::{Draft, Verdict, play};
+use netsplit_scenarios::sequence::{Draft, LineStatus, play};
 use netsplit_view::picture::Theme;
 use netsplit_view::picture::sequence::Sheet;
 
@@ -74,6 +74,6 @@ fn drawn(lines: usize, clock: Clock) -> f64 {
 fn timed(text: &str, clock: Clock) -> f64 {
     let begun = clock();
     let played = play(text).expect("it has no mistake");
-    assert!(played.lines.iter().all(|line| line.verdict == Verdict::Holds));
+    assert!(played.lines.iter().all(|line| line.verdict == LineStatus::Holds));
     clock() - begun
 }

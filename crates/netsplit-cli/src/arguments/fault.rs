@@ -123,7 +123,7 @@ impl FaultArguments {
     /// Refuses a run in which the fault changed nothing, such as one whose system model rules it out.
     pub(crate) fn check_struck(&self, run: &dyn Run) -> Result<()> {
         let is_own = |index: &usize| {
-            let entry = &run.script()[*index];
+            let entry = &run.fault_schedule()[*index];
             self.given().is_some() && entry.at == self.start() && entry.what.starts_fault()
         };
         let outcomes = (0..run.applied()).filter(is_own).filter_map(|index| run.outcome(index));

@@ -7,7 +7,7 @@ use anyhow::{Result, anyhow, bail, ensure};
 use netsplit_scenarios::document::limits;
 use netsplit_scenarios::input::links_in_text::first_link;
 use netsplit_scenarios::link::{self, Opened, Position};
-use netsplit_scenarios::sequence::{self, Draft, LineResult, Picture, Verdict};
+use netsplit_scenarios::sequence::{self, Draft, LineResult, LineStatus, Picture};
 use netsplit_sim::describe::notation;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
@@ -123,7 +123,7 @@ fn as_asked(arguments: &PictureArguments, draft: Draft, err: &mut dyn Write) -> 
         bail!("a question is the diagram or the strip of a whole sequence; leave out {option}, or {other}");
     }
     let question = draft.question()?;
-    for line in draft.steps().iter().filter(|line| line.verdict == Verdict::NotMet) {
+    for line in draft.steps().iter().filter(|line| line.verdict == LineStatus::NotMet) {
         writeln!(err, "netsplit: line {} does not hold, which the question does not show", line.number)?;
     }
     if arguments.page.is_some() {
@@ -246,7 +246,7 @@ fn page_of_whole(arguments: &PictureArguments, draft: &Draft, err: &mut dyn Writ
     if sequence::link::fragment(draft.text(), None).len() > limits::FRAGMENT_BYTES {
         writeln!(err, "netsplit: the sequence is too long for a link, so the picture will not reopen it")?;
     }
-    for line in draft.steps().iter().filter(|line| line.verdict == Verdict::NotMet) {
+    for line in draft.steps().iter().filter(|line| line.verdict == LineStatus::NotMet) {
         writeln!(err, "netsplit: line {} does not hold, and the picture says so", line.number)?;
     }
     // The task and the settings of a question stand in its caption.

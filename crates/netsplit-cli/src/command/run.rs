@@ -14,7 +14,7 @@ use netsplit_scenarios::expect::{is_general, is_settled_by};
 use netsplit_scenarios::link::fingerprint::{Departure, Fingerprint};
 use netsplit_scenarios::link::{Opened, Position};
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::sequence::{self, Verdict};
+use netsplit_scenarios::sequence::{self, LineStatus};
 use netsplit_sim::describe::notation::{self, Names};
 use netsplit_sim::id::Step;
 use netsplit_sim::run::{Run, Stopped};
@@ -104,7 +104,7 @@ fn once(arguments: &RunArguments, out: &mut dyn Write, err: &mut dyn Write) -> R
             "netsplit: the lines of the sequence were not checked: this is a part of its run, or a changed one"
         )?;
     }
-    let holds = lines.iter().flatten().all(|line| line.verdict == Verdict::Holds);
+    let holds = lines.iter().flatten().all(|line| line.verdict == LineStatus::Holds);
     let numbers = (!arguments.json && !format::uses_letters(run.history())).then(Names::default);
     let names = run.names().or(numbers.as_ref());
     let summary = notation::with(names, || Summary::of(&*run, &opened.record));

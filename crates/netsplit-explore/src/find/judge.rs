@@ -117,7 +117,11 @@ impl Judge {
                 .answers
                 .merge(Answers::of(run.history().iter().map(|row| operation(row, run.step()))));
         }
-        let calm = run.script().iter().rfind(|entry| is_fault(&entry.what)).map_or(SimTime::ZERO, |it| it.at);
+        let calm = run
+            .fault_schedule()
+            .iter()
+            .rfind(|entry| is_fault(&entry.what))
+            .map_or(SimTime::ZERO, |it| it.at);
         let grace = || if deadline(scenario).is_some() { SimDuration::ZERO } else { GRACE };
         let stalled =
             |judge: &Self| judge.violation(run, |_, at| judge.judges_liveness && at >= calm + grace());

@@ -146,7 +146,7 @@ fn participants(run: &dyn Run) -> Option<(NodeId, Option<NodeId>)> {
     let actor = match run.event(run.step()).map(|event| event.kind) {
         Some(EventKind::Deliver { message, .. }) => return Some((message.link.to, Some(message.link.from))),
         Some(EventKind::Intervene { index, refused: None }) => {
-            run.script().get(index as usize)?.what.target()
+            run.fault_schedule().get(index as usize)?.what.target()
         }
         Some(kind) => kind.node(),
         None => first_sent.map(|link| link.from),

@@ -45,7 +45,7 @@ pub use case::{Case, Fault};
 pub use demand::Bottleneck;
 pub use impact::{Impact, RouteImpact};
 pub use report::Report;
-pub use sizing::{Candidate, Sizing, Verdict};
+pub use sizing::{Candidate, Recommendation, Sizing};
 
 /// Caches fill and clusters elect their leaders until then. Then each fault begins.
 const START: SimTime = SimTime::from_millis(3_000);
@@ -82,7 +82,7 @@ impl Review {
         }
         let current = |part: &Part| settings_at(&stored, run, &part.name);
         let map = Map { parts: stored.parts.iter().filter_map(current).collect(), changes: Vec::new() };
-        let left_out = run.script().iter().skip(run.applied()).filter_map(|entry| match entry.what {
+        let left_out = run.fault_schedule().iter().skip(run.applied()).filter_map(|entry| match entry.what {
             Intervention::Order(_, order) => Some(stored.describe_change(order.0.into())),
             _ => None,
         });

@@ -50,7 +50,7 @@ pub struct Candidate {
 
 /// The smallest size that suffices, or else the largest that was tried.
 #[derive(Clone, Debug)]
-pub struct Verdict {
+pub struct Recommendation {
     /// That size.
     pub candidate: Candidate,
     /// Whether it suffices with every seed.
@@ -165,7 +165,7 @@ impl Candidate {
 
 impl Sizing {
     /// Runs each size with the first seed, and those that pass with the other seeds, until one passes them all.
-    pub async fn answer(&self, seeds: &Seeds, runner: &impl Runner) -> Verdict {
+    pub async fn answer(&self, seeds: &Seeds, runner: &impl Runner) -> Recommendation {
         let purpose = say!("Trying sizes…");
         let tasks = Vec::from_iter(self.candidates.iter().map(Candidate::task));
         let firsts = runner(purpose, Batch::new(tasks.clone(), seeds.first_only())).await.points;
@@ -184,7 +184,7 @@ impl Sizing {
     }
 
     /// `point` is the candidate's worst run.
-    fn verdict(&self, candidate: &Candidate, point: &PointResults) -> Verdict {
+    fn verdict(&self, candidate: &Candidate, point: &PointResults) -> Recommendation {
         let (is_enough, all) = (self.suffices(point), &point.aggregates[0].pooled);
         let sizes = Vec::from_iter(candidate.settings.iter().map(|(name, value)| format!("{name} {value}")))
             .join(", ");
@@ -213,7 +213,7 @@ impl Sizing {
                 sizes
             )
         };
-        Verdict { candidate: candidate.clone(), is_enough, sentence }
+        Recommendation { candidate: candidate.clone(), is_enough, sentence }
     }
 
     fn about_spares(&self, spares: &[String]) -> String {

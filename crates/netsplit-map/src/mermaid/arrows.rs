@@ -11,7 +11,7 @@ use crate::Kind;
 
 /// What becomes of an arrow.
 #[derive(Clone, Copy)]
-enum Fate {
+enum ArrowRole {
     Plain(Role),
     Because(Role, &'static str),
     Doubtful(Role, &'static str),
@@ -30,8 +30,9 @@ impl Draft {
         self.decide(|draft, Link { arrow, is_given, .. }| {
             // Jobs do flow in the direction of the data.
             let is_job = draft.kind(arrow.from).is_asynchronous() || draft.kind(arrow.to).is_asynchronous();
-            (is_backward && !is_given && !is_job)
-                .then(|| Fate::Doubtful(Role::Reversed, say!("the arrows lead from the data to the users")))
+            (is_backward && !is_given && !is_job).then(|| {
+                ArrowRole::Doubtful(Role::Reversed, say!("the arrows lead from the data to the users"))
+            })
         });
     }
 
@@ -44,36 +45,36 @@ impl Draft {
                 |at: usize| draft.kind(at) == Kind::Queue && draft.sources(at).any(|from| from == arrow.from);
             let is_shortcut =
                 !is_given && draft.kind(arrow.to) == Kind::Worker && draft.sources(arrow.to).any(is_between);
-            is_shortcut.then(|| Fate::Doubtful(Role::Skipped, say!("its jobs go through the queue")))
+            is_shortcut.then(|| ArrowRole::Doubtful(Role::Skipped, say!("its jobs go through the queue")))
         });
         self.decide(|draft, Link { arrow, is_given, .. }| {
             let publishes = draft.kind(arrow.from) == Kind::Service && draft.kind(arrow.to).is_broker();
             (publishes && arrow.is_dotted && !is_given)
-                .then(|| Fate::Doubtful(Role::Call, say!("it is dotted, but the request waits for it")))
+                .then(|| ArrowRole::Doubtful(Role::Call, say!("it is dotted, but the request waits for it")))
         });
-        self.decide(|draft, link| Some(Fate::Doubtful(Role::Skipped, draft.obstacle(link.arrow)?)));
+        self.decide(|draft, link| Some(ArrowRole::Doubtful(Role::Skipped, draft.obstacle(link.arrow)?)));
     }
 
     /// Judges all links before it changes any.
-    fn decide(&mut self, fate: impl Fn(&Self, &Link) -> Option<Fate>) {
+    fn decide(&mut self, fate: impl Fn(&Self, &Link) -> Option<ArrowRole>) {
         let fates = Vec::from_iter(self.links.iter().map(|link| fate(self, link)));
         for (link, fate) in std::mem::take(&mut self.links).into_iter().zip(fates) {
-            self.apply(link, fate.unwrap_or(Fate::Plain(Role::Call)));
+            self.apply(link, fate.unwrap_or(ArrowRole::Plain(Role::Call)));
         }
     }
 
-    fn apply(&mut self, link: Link, fate: Fate) {
+    fn apply(&mut self, link: Link, fate: ArrowRole) {
         match (fate, link.drawn.map(Subject::Arrow)) {
-            (Fate::Because(_, reason), Some(subject)) => self.note(subject, reason),
-            (Fate::Doubtful(_, reason), Some(subject)) => self.doubt(subject, reason),
+            (ArrowRole::Because(_, reason), Some(subject)) => self.note(subject, reason),
+            (ArrowRole::Doubtful(_, reason), Some(subject)) => self.doubt(subject, reason),
             _ => {}
         }
-        let (Fate::Plain(role) | Fate::Because(role, _) | Fate::Doubtful(role, _)) = fate;
+        let (ArrowRole::Plain(role) | ArrowRole::Because(role, _) | ArrowRole::Doubtful(role, _)) = fate;
         self.read_as(link, role);
     }
 
     /// The fate of an arrow between a broker and a service.
-    fn of_broker(&self, Arrow { from, to, meaning, has_two_heads, .. }: Arrow) -> Option<Fate> {
+    fn of_broker(&self, Arrow { from, to, meaning, has_two_heads, .. }: Arrow) -> Option<ArrowRole> {
         let (service, broker) = if self.kind(to).is_broker() { (from, to) } else { (to, from) };
         if !self.kind(service).is_service() || !self.kind(broker).is_broker() {
             return None;
@@ -83,40 +84,40 @@ impl Draft {
         let has_no_work = self.depends_on(service, broker);
         let has_producer = self.sources(broker).any(|other| !self.depends_on(other, broker));
         Some(match meaning {
-            Meaning::ProducesAndConsumes => Fate::Plain(Role::BothWays),
-            _ if has_two_heads && is_worker && self.kind(broker) == Kind::Queue => Fate::Plain(consumes),
-            _ if has_two_heads => Fate::Plain(Role::BothWays),
-            _ if from == broker => Fate::Plain(Role::Call),
-            Meaning::Consumes | Meaning::Reads => Fate::Because(consumes, say!("it consumes")),
-            Meaning::Produces | Meaning::Writes => Fate::Plain(Role::Call),
+            Meaning::ProducesAndConsumes => ArrowRole::Plain(Role::BothWays),
+            _ if has_two_heads && is_worker && self.kind(broker) == Kind::Queue => ArrowRole::Plain(consumes),
+            _ if has_two_heads => ArrowRole::Plain(Role::BothWays),
+            _ if from == broker => ArrowRole::Plain(Role::Call),
+            Meaning::Consumes | Meaning::Reads => ArrowRole::Because(consumes, say!("it consumes")),
+            Meaning::Produces | Meaning::Writes => ArrowRole::Plain(Role::Call),
             _ if self.says(
                 service,
                 "scheduler cron beat producer publisher events source sensor device webhook",
             ) =>
             {
-                Fate::Plain(Role::Call)
+                ArrowRole::Plain(Role::Call)
             }
             _ if is_worker
                 && (has_no_work
                     || !self.calls(broker) && !self.sources(service).any(|at| self.kind(at).is_broker())) =>
             {
-                Fate::Because(consumes, say!("it consumes"))
+                ArrowRole::Because(consumes, say!("it consumes"))
             }
             _ if !self.is_called(service) && has_producer => {
-                Fate::Doubtful(consumes, say!("nothing else gives it work, so it consumes"))
+                ArrowRole::Doubtful(consumes, say!("nothing else gives it work, so it consumes"))
             }
-            _ => Fate::Plain(Role::Call),
+            _ => ArrowRole::Plain(Role::Call),
         })
     }
 
-    fn of_others(&self, Arrow { from, to, meaning, is_dotted, .. }: Arrow) -> Option<Fate> {
+    fn of_others(&self, Arrow { from, to, meaning, is_dotted, .. }: Arrow) -> Option<ArrowRole> {
         let is_reply = || self.targets(to).any(|at| at == from);
-        let reply = Fate::Because(Role::Skipped, say!("replies need no arrow"));
-        let reversed = Fate::Doubtful(Role::Reversed, say!("requests go against the flow of data"));
+        let reply = ArrowRole::Because(Role::Skipped, say!("replies need no arrow"));
+        let reversed = ArrowRole::Doubtful(Role::Reversed, say!("requests go against the flow of data"));
         Some(match (self.kind(from), self.kind(to)) {
-            _ if from == to => Fate::Because(Role::Skipped, say!("a request would never end")),
+            _ if from == to => ArrowRole::Because(Role::Skipped, say!("a request would never end")),
             (kind, _) if meaning == Meaning::Reports && kind != Kind::Users => {
-                Fate::Doubtful(Role::Skipped, say!("no request waits for it"))
+                ArrowRole::Doubtful(Role::Skipped, say!("no request waits for it"))
             }
             (_, Kind::Users) if self.calls(to) => reply,
             (Kind::Service | Kind::Cdn | Kind::Database, Kind::Users)
@@ -140,28 +141,29 @@ impl Draft {
                 reversed
             }
             (Kind::Cache, Kind::Database) if self.is_beside(from, to) => {
-                Fate::Because(Role::Skipped, say!("the service reads the database after a miss"))
+                ArrowRole::Because(Role::Skipped, say!("the service reads the database after a miss"))
             }
             (Kind::Balancer | Kind::Gateway | Kind::Limiter, Kind::Cache)
                 if !self.calls(to)
                     && !self.says(from, "router")
                     && self.targets(from).any(|at| !self.is_store(at)) =>
             {
-                Fate::Doubtful(Role::Skipped, say!("only a service looks in a cache on the way"))
+                ArrowRole::Doubtful(Role::Skipped, say!("only a service looks in a cache on the way"))
             }
             (_, Kind::Cache) => return None,
             (kind, _) if meaning == Meaning::Optional || kind.is_service() && self.says(to, "optional") => {
                 let role = if kind.is_service() { Role::Optional } else { Role::Call };
-                Fate::Doubtful(role, say!("its label suggests that not every request needs it"))
+                ArrowRole::Doubtful(role, say!("its label suggests that not every request needs it"))
             }
-            _ if meaning == Meaning::Reads => Fate::Plain(Role::Reads),
-            _ if meaning == Meaning::Writes => Fate::Plain(Role::Writes),
+            _ if meaning == Meaning::Reads => ArrowRole::Plain(Role::Reads),
+            _ if meaning == Meaning::Writes => ArrowRole::Plain(Role::Writes),
             (Kind::Service | Kind::Worker, Kind::Service | Kind::Database) if is_dotted && !is_reply() => {
-                Fate::Doubtful(Role::Call, say!("it is dotted, but the request waits for it"))
+                ArrowRole::Doubtful(Role::Call, say!("it is dotted, but the request waits for it"))
             }
-            (Kind::Service, Kind::Worker) => {
-                Fate::Doubtful(Role::Call, say!("the request waits for this worker, since no queue feeds it"))
-            }
+            (Kind::Service, Kind::Worker) => ArrowRole::Doubtful(
+                Role::Call,
+                say!("the request waits for this worker, since no queue feeds it"),
+            ),
             _ => return None,
         })
     }
@@ -202,7 +204,7 @@ impl Draft {
                 targets[from].push(to);
             }
         }
-        let fate = Fate::Doubtful(Role::Skipped, say!("it closes a cycle, and replies need no arrow"));
+        let fate = ArrowRole::Doubtful(Role::Skipped, say!("it closes a cycle, and replies need no arrow"));
         self.decide(|_, Link { arrow, .. }| closing.contains(&(arrow.from, arrow.to)).then_some(fate));
     }
 }

@@ -19,14 +19,14 @@ use super::server::{Role, Server};
 use super::types::Term;
 
 /// A voter's decision and its reason.
-enum Verdict {
+enum VoteDecision {
     Grant,
     StaleTerm,
     VoteGivenTo(NodeId),
     LessUpToDate,
 }
 
-impl Verdict {
+impl VoteDecision {
     /// The note that describes this decision in the voter's `term`.
     fn note(&self, me: u64, candidate: u64, asked: Term, term: Term) -> Note {
         match self {
@@ -102,7 +102,7 @@ impl Server {
         let (term, voted_for) = (ctx.disk().current_term, ctx.disk().voted_for);
         let verdict = Self::verdict(from, request, ctx.disk(), ctx.config.flaws);
         ctx.note(verdict.note(node(ctx.me), node(from), request.term, term));
-        let vote_granted = matches!(verdict, Verdict::Grant);
+        let vote_granted = matches!(verdict, VoteDecision::Grant);
         if vote_granted {
             if !Self::is_up_to_date(request, ctx.disk(), Flaws::default()) {
                 ctx.note(Note::new(rules::VOTE_FOR_OLDER_LOG, [node(ctx.me), node(from)]));
@@ -115,12 +115,12 @@ impl Server {
         Self::reply(from, Message::RequestVoteReply(RequestVoteReply { term, vote_granted }), ctx);
     }
 
-    fn verdict(candidate: NodeId, request: &RequestVote, disk: &Disk, flaws: Flaws) -> Verdict {
+    fn verdict(candidate: NodeId, request: &RequestVote, disk: &Disk, flaws: Flaws) -> VoteDecision {
         match disk.voted_for {
-            _ if request.term < disk.current_term => Verdict::StaleTerm,
-            Some(other) if other != candidate => Verdict::VoteGivenTo(other),
-            _ if !Self::is_up_to_date(request, disk, flaws) => Verdict::LessUpToDate,
-            _ => Verdict::Grant,
+            _ if request.term < disk.current_term => VoteDecision::StaleTerm,
+            Some(other) if other != candidate => VoteDecision::VoteGivenTo(other),
+            _ if !Self::is_up_to_date(request, disk, flaws) => VoteDecision::LessUpToDate,
+            _ => VoteDecision::Grant,
         }
     }
 

@@ -55,8 +55,11 @@ fn count_marks(run: &dyn Run, kind: Mark, node: Option<NodeId>, after: SimTime, 
 /// The timeline marks a scheduled request like a fault, but it is none.
 fn is_request(run: &dyn Run, marked: &Marked) -> bool {
     let is_marked = |entry| run.outcome(entry).is_some_and(|applied| applied.moment == marked.moment);
-    let mut requests =
-        run.script().iter().enumerate().filter(|(_, it)| matches!(it.what, Intervention::Request { .. }));
+    let mut requests = run
+        .fault_schedule()
+        .iter()
+        .enumerate()
+        .filter(|(_, it)| matches!(it.what, Intervention::Request { .. }));
     marked.mark == Mark::Fault && marked.node.is_none() && requests.any(|(entry, _)| is_marked(entry))
 }
 
@@ -120,7 +123,7 @@ fn count_served_behind_wall(run: &dyn Run, client: NodeId, after: SimTime, by: O
 
 /// The number of interventions so far, excluding client requests and conditions.
 pub(crate) fn count_faults(run: &dyn Run) -> u32 {
-    let applied = run.script().iter().take(run.applied());
+    let applied = run.fault_schedule().iter().take(run.applied());
     let faults =
         applied.filter(|entry| !matches!(entry.what, Intervention::Request { .. } | Intervention::Set(_)));
     faults.count() as u32

@@ -16,7 +16,7 @@ pub(super) fn divided(run: &dyn Run) -> Vec<Range<SimTime>> {
     let mut walls: BTreeMap<WallId, &BTreeSet<Link>> = BTreeMap::new();
     let mut spans: Vec<Range<SimTime>> = Vec::new();
     let mut stands = false;
-    for entry in &run.script()[..run.applied()] {
+    for entry in &run.fault_schedule()[..run.applied()] {
         match &entry.what {
             Intervention::SetWall(wall, cuts) => drop(walls.insert(*wall, cuts)),
             Intervention::RemoveWall(wall) => drop(walls.remove(wall)),

@@ -3,7 +3,7 @@
 use netsplit_sim::run::Run;
 
 use crate::document::expectation::Expectation;
-use crate::sequence::{Verdict, on_demand};
+use crate::sequence::{LineStatus, on_demand};
 
 /// A goal names this as a property.
 const PROPERTY: &str = "expectations";
@@ -29,7 +29,7 @@ pub(super) fn unmet_lines(run: &dyn Run) -> Option<Vec<String>> {
     Some(match on_demand::draft(text_of(run)?) {
         Ok((_, Some(mistake))) => vec![mistake.to_string()],
         Ok((played, None)) => {
-            let unmet = played.lines.into_iter().filter(|line| line.verdict != Verdict::Holds);
+            let unmet = played.lines.into_iter().filter(|line| line.verdict != LineStatus::Holds);
             unmet.map(|line| line.text).collect()
         }
         Err(error) => vec![error.to_string()],

@@ -110,8 +110,11 @@ impl Watch {
             return Ok(());
         }
         let passed = self.run.applied();
-        let same = run.script().get(..passed).is_some_and(|past| past == &self.run.script()[..passed]);
-        let next_is_later = run.script().get(passed).is_none_or(|next| next.at >= self.run.now());
+        let same = run
+            .fault_schedule()
+            .get(..passed)
+            .is_some_and(|past| past == &self.run.fault_schedule()[..passed]);
+        let next_is_later = run.fault_schedule().get(passed).is_none_or(|next| next.at >= self.run.now());
         let step = if same && next_is_later { self.run.step() } else { Step(0) };
         let mut copy = run.fork();
         if copy.known().step < step || copy.seek_step(step).is_err() {

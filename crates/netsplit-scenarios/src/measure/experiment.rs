@@ -36,7 +36,7 @@ pub fn undone(run: &dyn Run) -> Vec<String> {
 
 /// A clause for each fault or repair up to the cursor that has changed nothing.
 pub fn without_effect(run: &dyn Run) -> Vec<String> {
-    let entries = run.script().iter().enumerate().take(run.applied());
+    let entries = run.fault_schedule().iter().enumerate().take(run.applied());
     let idle = entries.filter(|(_, entry)| entry.what.is_fault()).filter_map(|(index, entry)| {
         // A sweep may set links to what they are already.
         let why =
@@ -65,15 +65,16 @@ fn before_load(run: &dyn Run) -> Option<String> {
 
 /// A clause about the first fault or order after the cursor.
 pub fn cut_short(run: &dyn Run) -> Option<String> {
-    let entries =
-        run.script()[run.applied()..].iter().filter(|it| it.what.starts_fault() || it.what.is_order());
+    let entries = run.fault_schedule()[run.applied()..]
+        .iter()
+        .filter(|it| it.what.starts_fault() || it.what.is_order());
     let strikes = run.extension().faults.iter().map(|rule| rule.at).filter(|at| *at > run.now());
     let next = entries.map(|entry| entry.at).chain(strikes).min();
     next.map(|at| say!("the measured time ends before the fault or order at {at}", at))
 }
 
 fn of_order(run: &dyn Run, order: &GivenOrder) -> Option<String> {
-    let (at, reason) = (run.script()[order.entry].at, order.state.reason(run.about()));
+    let (at, reason) = (run.fault_schedule()[order.entry].at, order.state.reason(run.about()));
     let name = run.map().and_then(|map| map.graph().name(order.subject).map(|name| name.to_string()));
     let server = name.unwrap_or_else(|| order.subject.to_string());
     let clause = match order.state {

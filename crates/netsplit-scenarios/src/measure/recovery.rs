@@ -1,7 +1,7 @@
 //! When requests fared normally again after a fault.
 
 use netsplit_checkers::measures::Quantile;
-use netsplit_sim::availability::Verdict;
+use netsplit_sim::availability::Service;
 use netsplit_sim::telemetry::InFlight;
 use netsplit_sim::time::{SimDuration, SimTime};
 use serde::{Deserialize, Serialize};
@@ -86,7 +86,7 @@ impl Measurements {
         let (lasting, ended): (Vec<_>, Vec<_>) = own.partition(|(_, it)| !it.is_over || it.to > next);
         if !lasting.is_empty() {
             let is_untried =
-                lasting.iter().all(|(stream, it)| stream.verdict == Verdict::NotTriedAgain || it.to < origin);
+                lasting.iter().all(|(stream, it)| stream.verdict == Service::NotTriedAgain || it.to < origin);
             return if is_untried { Recovery::Unknown } else { Recovery::Never };
         }
         // After a long pause, the answer says little about when the system was back.

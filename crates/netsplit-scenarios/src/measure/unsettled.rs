@@ -1,6 +1,6 @@
 //! What the end of a run leaves open. A cluster that has died shortly before has not failed any request yet.
 
-use netsplit_sim::availability::{StreamReport, Verdict};
+use netsplit_sim::availability::{Service, StreamReport};
 use netsplit_sim::telemetry::Group;
 use netsplit_sim::time::{SimDuration, SimTime};
 
@@ -20,7 +20,7 @@ impl Measurements {
         let fault = self.lasting_fault();
         let is_stalled = |stream: &&StreamReport| {
             stream.open.is_some()
-                || matches!(stream.verdict, Verdict::Straggling(_))
+                || matches!(stream.verdict, Service::Straggling(_))
                 || stream.latest_served < fault
         };
         self.availability.streams.iter().filter(is_stalled).map(|stream| stream.group).collect()

@@ -54,7 +54,7 @@ impl Condition {
         let mut down = topology.servers().filter(|id| run.status(*id) == Status::Crashed);
         match self {
             Crashes(least) => {
-                let applied = run.script().iter().take(run.applied());
+                let applied = run.fault_schedule().iter().take(run.applied());
                 applied.filter(|entry| matches!(entry.what, Intervention::Crash(..))).count() >= least
             }
             Down(servers) => down.any(|id| servers.contains(&(id.index() + 1))),

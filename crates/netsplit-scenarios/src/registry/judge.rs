@@ -119,7 +119,7 @@ pub fn differing(replicas: &Replicas) -> Vec<u32> {
 pub fn with_vanished_keys(run: &dyn Run, mut replicas: Replicas) -> Replicas {
     let servers = || run.topology().servers().filter(|id| run.status(*id) != Status::Crashed);
     let last_crash =
-        run.script()[..run.applied()].iter().rfind(|it| matches!(it.what, Intervention::Crash(..)));
+        run.fault_schedule()[..run.applied()].iter().rfind(|it| matches!(it.what, Intervention::Crash(..)));
     // Between the lines of a sequence, a leader has applied all that it has acknowledged.
     let leads = |id| run.roles(id).last().is_some_and(|(_, role)| run.facts().is_leader(*role));
     let until = if run.names().is_some() && servers().any(leads) {

@@ -12,7 +12,7 @@ use super::line::{Action, Line, Plan, TypedLogs};
 use super::play::play;
 use super::read::{clean, is_transcript, read, settings, stand_in};
 use super::transcript::{Outline, TRANSCRIBER, Transcript};
-use super::{Correction, LineResult, Mistake, Picture, Played, Show, TypedRow, Verdict, question, record};
+use super::{Correction, LineResult, LineStatus, Mistake, Picture, Played, Show, TypedRow, question, record};
 use crate::document::run_record::RunRecord;
 use crate::registry::log_tables::{self, Reach};
 use crate::registry::textbooks::IDLE_SYSTEM;
@@ -221,7 +221,7 @@ impl Draft {
     /// Whether the system, its settings and its typed logs are right. If not, there is no place for a new line.
     pub fn has_settings(&self) -> bool {
         self.has_settings
-            && self.plan.typed_logs().is_none_or(|_| self.played.lines[0].verdict == Verdict::Holds)
+            && self.plan.typed_logs().is_none_or(|_| self.played.lines[0].verdict == LineStatus::Holds)
     }
 
     /// The number of entries in the longest row of its typed logs.
@@ -274,7 +274,7 @@ impl Draft {
     /// The results of the lines that were played or attempted.
     pub fn steps(&self) -> &[LineResult] {
         let lines = &self.played.lines;
-        &lines[..lines.partition_point(|line| line.verdict != Verdict::NotReached)]
+        &lines[..lines.partition_point(|line| line.verdict != LineStatus::NotReached)]
     }
 
     /// The result of the line that ends a step.
@@ -373,10 +373,10 @@ impl Draft {
         let (mut lines, step) = (self.lines(), step.max(self.first_step()));
         let end = self.result(step).map_or(self.plan.system_end, |_| self.plan.lines[step - 1].end);
         match self.result(step) {
-            Some(LineResult { verdict: Verdict::Impossible, number, text, .. }) => {
+            Some(LineResult { verdict: LineStatus::Impossible, number, text, .. }) => {
                 lines[number - 1] = lines[number - 1].replacen(text, &format!("impossible: {text}"), 1);
             }
-            Some(LineResult { verdict: Verdict::NotPlayed, number, .. }) => {
+            Some(LineResult { verdict: LineStatus::NotPlayed, number, .. }) => {
                 lines[number - 1..end].iter_mut().for_each(|line| line.insert_str(0, "# "));
             }
             _ => {}

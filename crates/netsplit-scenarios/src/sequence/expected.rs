@@ -5,7 +5,7 @@ use netsplit_sim::time::SimTime;
 
 use super::forms::{Announces, Kind};
 use super::line::Written;
-use super::{Draft, Verdict};
+use super::{Draft, LineStatus};
 
 /// What the `expect` lines that hold say about violations, reads and lost writes.
 #[derive(Default)]
@@ -22,7 +22,7 @@ impl Expected {
     pub fn of(draft: &Draft) -> Self {
         let mut expected = Self::default();
         let played = draft.plan().lines.iter().zip(draft.steps());
-        for (line, result) in played.filter(|(_, result)| result.verdict == Verdict::Holds) {
+        for (line, result) in played.filter(|(_, result)| result.verdict == LineStatus::Holds) {
             let violation = line.of_kind(Kind::Expectation(Announces::Violation)).filter(|it| it.is_true);
             expected.violated.extend(violation.map(|it| it.choice));
             let read = line.of_kind(Kind::Expectation(Announces::ReadResult));

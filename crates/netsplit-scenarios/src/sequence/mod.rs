@@ -72,7 +72,7 @@ pub struct LineResult {
     /// The author's caption.
     pub caption: Option<String>,
     /// Whether it holds.
-    pub verdict: Verdict,
+    pub verdict: LineStatus,
     /// What came of it, in that order. If it does not hold, the reason comes first.
     pub sentences: Vec<String>,
     /// The one of them that says most, for where not all have room.
@@ -102,12 +102,12 @@ impl LineResult {
     /// The sign before it. A line that holds gets its tick only if nothing about it is open or doubtful.
     pub fn sign(&self) -> char {
         match self.verdict {
-            Verdict::Holds if !self.warnings.is_empty() => '!',
-            Verdict::Holds if self.is_unanswered => '…',
-            Verdict::Holds => '✓',
-            Verdict::NotMet | Verdict::Impossible => '✗',
-            Verdict::NotPlayed => '?',
-            Verdict::NotReached => '–',
+            LineStatus::Holds if !self.warnings.is_empty() => '!',
+            LineStatus::Holds if self.is_unanswered => '…',
+            LineStatus::Holds => '✓',
+            LineStatus::NotMet | LineStatus::Impossible => '✗',
+            LineStatus::NotPlayed => '?',
+            LineStatus::NotReached => '–',
         }
     }
 
@@ -125,7 +125,7 @@ impl LineResult {
 
 /// Whether a line holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub enum LineStatus {
     /// It happened, or what it expects is so.
     Holds,
     /// What it expects is not so.
@@ -138,7 +138,7 @@ pub enum Verdict {
     NotReached,
 }
 
-impl Verdict {
+impl LineStatus {
     /// Its name in JSON.
     pub fn name(self) -> &'static str {
         match self {

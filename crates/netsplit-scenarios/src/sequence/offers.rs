@@ -270,7 +270,7 @@ pub(super) fn withheld<'run>(draft: &Draft, run: &'run dyn Run) -> Vec<&'run Sen
     let has_failed = |line: &&LineResult| line.verdict.ends_playing();
     let failure = draft.steps().last().filter(has_failed).map(|line| line.period[0]);
     let mut ids = BTreeSet::new();
-    for (entry, kept) in run.script()[..run.applied()].iter().zip(&draft.played().record.script) {
+    for (entry, kept) in run.fault_schedule()[..run.applied()].iter().zip(&draft.played().record.script) {
         if entry.at != kept.at || failure.is_some_and(|start| entry.at >= start) {
             break;
         }

@@ -10,7 +10,7 @@ use netsplit_words::word;
 use serde_json::json;
 
 use super::line::Plan;
-use super::{LineResult, Played, Verdict};
+use super::{LineResult, LineStatus, Played};
 use crate::document::error::OpenError;
 use crate::document::run_record::{Entry, RunRecord};
 use crate::document::{Scenario, Speed, limits};
@@ -69,7 +69,7 @@ impl Recording<'_> {
             moments: self
                 .results
                 .iter()
-                .filter(|it| it.verdict != Verdict::NotReached)
+                .filter(|it| it.verdict != LineStatus::NotReached)
                 .flat_map(moments)
                 .collect(),
             logs_reached: self.results.first().filter(|_| plan.typed_logs().is_some()).map(|it| it.period[1]),

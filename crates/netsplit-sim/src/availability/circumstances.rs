@@ -34,7 +34,7 @@ impl Circumstances {
     pub(super) fn after(run: &dyn Run, entries: usize, now: SimTime) -> Self {
         let mut faults = fault::within(run, entries);
         faults.retain(|fault| fault.kind.is_measured() && !is_set_up(fault));
-        let first_order = run.script()[..entries].iter().find(|it| it.what.is_order());
+        let first_order = run.fault_schedule()[..entries].iter().find(|it| it.what.is_order());
         let starts = [faults.first().map(|fault| fault.start.at), first_order.map(|order| order.at)];
         let ends = faults.iter().map(|fault| fault.end.map_or(SimTime::MAX, |end| end.at));
         let orders = run.operator().orders();

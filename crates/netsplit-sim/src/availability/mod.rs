@@ -68,7 +68,7 @@
 //! - No request of the stream is waiting, and the client's other kind of request (reads for writes, or writes
 //!   for reads) has since recovered from an overlapping outage, or been served under a new leader.
 //!
-//! The first rule that applies gives a stream's [`Verdict`], and the worst stream decides for the run:
+//! The first rule that applies gives a stream's [`Service`], and the worst stream decides for the run:
 //!
 //! 1. `Unavailable`: it has an open outage with a failure that is not out of date.
 //! 2. `Stalled`: it has an open outage, and a request is waiting in it.
@@ -106,7 +106,7 @@ use std::sync::Arc;
 
 pub use circumstances::Circumstances;
 pub use stream::{Outage, ServedRequest};
-pub use verdict::{Availability, StreamReport, Verdict};
+pub use verdict::{Availability, Service, StreamReport};
 
 use crate::footprint::{Footprint, RC_HEADER};
 use crate::history::Moment;

@@ -33,26 +33,26 @@ fn at(millis: u64) -> Circumstances {
     Circumstances { now: moment(millis).time, ..Circumstances::default() }
 }
 
-fn verdict(requests: &[Request], circumstances: Circumstances) -> Verdict {
+fn verdict(requests: &[Request], circumstances: Circumstances) -> Service {
     under(requests, circumstances).worst().unwrap().verdict
 }
 
-fn recovered(millis: u64) -> Verdict {
-    Verdict::Recovered(SimDuration::from_millis(millis))
+fn recovered(millis: u64) -> Service {
+    Service::Recovered(SimDuration::from_millis(millis))
 }
 
 #[test]
 fn short_histories_have_their_verdicts() {
     for (history, now, expected) in [
         ("1000-1100 2000-3000† 7000-8000† 8000-8100 11000-12000† 12000-12100", 14_000, recovered(6_100)),
-        ("1000-1100 2000-2010†", 2_010, Verdict::Unavailable),
-        ("0-400 1000-1100 2000-2100", 3_000, Verdict::Available),
+        ("1000-1100 2000-2010†", 2_010, Service::Unavailable),
+        ("0-400 1000-1100 2000-2100", 3_000, Service::Available),
         ("0-400 1000-1100 2000-2600", 3_000, recovered(600)),
-        ("1000-1100 2000-9000", 5_000, Verdict::Stalled(SimDuration::from_secs(3))),
-        ("0-1500 2000-3500 4000-5500", 9_000, Verdict::Available),
+        ("1000-1100 2000-9000", 5_000, Service::Stalled(SimDuration::from_secs(3))),
+        ("0-1500 2000-3500 4000-5500", 9_000, Service::Available),
         ("0-50 1000-1500 2000-2600 3000-3900", 9_000, recovered(900)),
-        ("0-50 1000-9000 1010-1060", 4_000, Verdict::Straggling(SimDuration::from_secs(3))),
-        ("0-100", 50, Verdict::NoAnswerYet),
+        ("0-50 1000-9000 1010-1060", 4_000, Service::Straggling(SimDuration::from_secs(3))),
+        ("0-100", 50, Service::NoAnswerYet),
     ] {
         assert_eq!(verdict(&writes(history), at(now)), expected, "{history}");
     }
@@ -62,7 +62,7 @@ fn short_histories_have_their_verdicts() {
 fn scattered_failures_are_a_share_and_a_quick_failover_is_an_outage() {
     let fifth =
         Vec::from_iter((0..500).map(|k| write(10 * k, 10 * k + 5, if k % 5 == 4 { Failed } else { Served })));
-    assert_eq!(verdict(&fifth, at(5_000)), Verdict::SomeFail(200_000));
+    assert_eq!(verdict(&fifth, at(5_000)), Service::SomeFail(200_000));
     assert_eq!(under(&fifth, at(5_000)).longest(), None);
     let held = |k| if (100..115).contains(&k) { 1_150 } else { 10 * k + 5 };
     let failover = Vec::from_iter((0..500).map(|k| write(10 * k, held(k), Served)));
@@ -73,7 +73,7 @@ fn scattered_failures_are_a_share_and_a_quick_failover_is_an_outage() {
 fn time_without_requests_proves_nothing() {
     let history = writes("0-100 1000-2000† 60000-60100");
     let healed = Circumstances { healed: Some(moment(1_200).time), ..at(30_000) };
-    assert_eq!(verdict(&history, healed), Verdict::NotTriedAgain);
+    assert_eq!(verdict(&history, healed), Service::NotTriedAgain);
     assert_eq!(under(&history, healed).longest().unwrap().1.length(), SimDuration::from_secs(1));
     assert_eq!(under(&history, at(61_000)).longest().unwrap().1.unobserved, SimDuration::from_secs(58));
 }
@@ -88,7 +88,7 @@ fn an_outage_is_a_range_if_nobody_asked_for_a_quarter_of_it() {
 #[test]
 fn the_start_up_hides_no_fault() {
     let disturbed = |millis| Circumstances { disturbed: Some(moment(millis).time), ..at(9_000) };
-    assert_eq!(verdict(&writes("0-1800"), disturbed(2_000)), Verdict::Available);
+    assert_eq!(verdict(&writes("0-1800"), disturbed(2_000)), Service::Available);
     assert_eq!(verdict(&writes("0-1800"), disturbed(500)), recovered(1_800));
     assert_eq!(verdict(&writes("0-6000"), at(9_000)), recovered(6_000));
 }
@@ -96,7 +96,7 @@ fn the_start_up_hides_no_fault() {
 #[test]
 fn an_unsupported_operation_neither_starts_nor_ends_an_outage() {
     let with_one = |text| [writes(text), vec![write(3_000, 3_050, Unsupported)]].concat();
-    assert_eq!(verdict(&with_one("0-50"), at(9_000)), Verdict::SomeFailed);
+    assert_eq!(verdict(&with_one("0-50"), at(9_000)), Service::SomeFailed);
     assert_eq!(verdict(&with_one("0-50 1000-2000† 4000-4050"), at(9_000)), recovered(3_050));
 }
 
@@ -141,6 +141,6 @@ proptest! {
             Vec::from_iter(outages.filter(|it| it.is_over && it.to <= moment(now).time).map(|it| (it.from, it.to)))
         };
         prop_assert_eq!(ended(&earlier), ended(&later));
-        prop_assert!(ended(&earlier).is_empty() || later.worst().unwrap().verdict > Verdict::NoAnswerYet);
+        prop_assert!(ended(&earlier).is_empty() || later.worst().unwrap().verdict > Service::NoAnswerYet);
     }
 }

@@ -11,7 +11,7 @@ use crate::time::{SimDuration, SimTime};
 
 /// How a stream is served, best first. Trouble now is worse than trouble in the past. Shares are parts per million.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Verdict {
+pub enum Service {
     /// It has had no failure and no outage.
     Available,
     /// Its client has never been served.
@@ -44,7 +44,7 @@ pub struct StreamReport {
     /// Its client, kind and route.
     pub group: Group,
     /// How it is served.
-    pub verdict: Verdict,
+    pub verdict: Service,
     /// The number of its served requests.
     pub served: u64,
     /// The number of its failed requests.
@@ -105,28 +105,28 @@ impl StreamReport {
         })
     }
 
-    fn judge(&self, stream: &Stream, &Circumstances { now, healed, .. }: &Circumstances) -> Verdict {
+    fn judge(&self, stream: &Stream, &Circumstances { now, healed, .. }: &Circumstances) -> Service {
         if let Some(open) = &self.open {
             return match stream.latest_failed() {
-                Some(arrived) if healed.is_none_or(|at| arrived >= at) => Verdict::Unavailable,
-                _ if stream.is_waiting() => Verdict::Stalled(open.length()),
-                _ => Verdict::NotTriedAgain,
+                Some(arrived) if healed.is_none_or(|at| arrived >= at) => Service::Unavailable,
+                _ if stream.is_waiting() => Service::Stalled(open.length()),
+                _ => Service::NotTriedAgain,
             };
         }
         if let Some((failed @ 1.., ended)) = stream.last_second.if_busy() {
             let share = (failed * 1_000_000 / ended) as u32;
-            return if 2 * failed > ended { Verdict::MostFail(share) } else { Verdict::SomeFail(share) };
+            return if 2 * failed > ended { Service::MostFail(share) } else { Service::SomeFail(share) };
         }
         let in_outages: u64 = self.ended.iter().map(|outage| outage.failures).sum();
         match self.longest().map(Outage::length) {
             Some(_)
                 if healed.is_none() && stream.has_late_request_between(&self.ended[self.start_up..], now) =>
             {
-                Verdict::PartlyServed
+                Service::PartlyServed
             }
-            Some(length) if length >= LONG || 2 * in_outages >= self.failed => Verdict::Recovered(length),
-            _ if self.failed > 0 => stream.served_since.map_or(Verdict::SomeFailed, Verdict::ServedSince),
-            _ => stream.straggler(now).map_or(Verdict::Available, Verdict::Straggling),
+            Some(length) if length >= LONG || 2 * in_outages >= self.failed => Service::Recovered(length),
+            _ if self.failed > 0 => stream.served_since.map_or(Service::SomeFailed, Service::ServedSince),
+            _ => stream.straggler(now).map_or(Service::Available, Service::Straggling),
         }
     }
 }
@@ -163,7 +163,7 @@ impl Availability {
             return Self::default();
         }
         let (time, telemetry) = run.known_telemetry();
-        let entries = run.script().partition_point(|entry| entry.at <= time);
+        let entries = run.fault_schedule().partition_point(|entry| entry.at <= time);
         telemetry.tracker.report(&Circumstances::after(run, entries, time))
     }
 
@@ -190,7 +190,7 @@ impl Tracker {
         let report = |(group, stream): &(Group, Arc<Stream>)| {
             let report = StreamReport {
                 group: *group,
-                verdict: Verdict::Available,
+                verdict: Service::Available,
                 served: stream.served,
                 failed: stream.failed,
                 latest_served: stream.latest_served,
@@ -208,12 +208,12 @@ impl Tracker {
                     .iter()
                     .any(|it| it.has_recovered_from(&streams[position], stream, circumstances.elected))
             {
-                streams[position].verdict = Verdict::NotTriedAgain;
+                streams[position].verdict = Service::NotTriedAgain;
             }
         }
         for own in streams.chunk_by_mut(|one, other| one.group.client == other.group.client) {
             if own.iter().all(|stream| stream.served == 0) {
-                own.iter_mut().for_each(|stream| stream.verdict = stream.verdict.max(Verdict::NoAnswerYet));
+                own.iter_mut().for_each(|stream| stream.verdict = stream.verdict.max(Service::NoAnswerYet));
             }
         }
         Availability { streams }

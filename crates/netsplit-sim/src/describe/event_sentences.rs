@@ -88,7 +88,7 @@ impl dyn Run + '_ {
     /// A server's status just after a step, and the moment at which it entered that status.
     pub fn status_at(&self, id: NodeId, step: Step) -> (Status, Moment) {
         let mut status = (Status::Up, Moment::default());
-        for (index, line) in self.script().iter().enumerate() {
+        for (index, line) in self.fault_schedule().iter().enumerate() {
             let Some(applied) = self.outcome(index).filter(|applied| applied.moment.step <= step) else {
                 break;
             };

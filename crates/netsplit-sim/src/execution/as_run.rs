@@ -97,7 +97,7 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
         Ok(())
     }
 
-    fn script(&self) -> &[Scheduled] {
+    fn fault_schedule(&self) -> &[Scheduled] {
         &self.timeline.script
     }
 

@@ -71,7 +71,7 @@ pub trait Run {
     fn seek(&mut self, time: SimTime) -> Result<(), Stopped>;
 
     /// The fault schedule: all interventions, past and future. Those of a fault rule appear when it strikes.
-    fn script(&self) -> &[Scheduled];
+    fn fault_schedule(&self) -> &[Scheduled];
     /// The position in [`Extension::faults`] of the rule that added the entry at `index` of the fault schedule;
     /// `None` for the schedule's own entries.
     fn rule_of(&self, index: usize) -> Option<usize>;
@@ -218,12 +218,12 @@ impl dyn Run + '_ {
 
     /// The positions in the fault schedule of its own entries, which no fault rule has added.
     pub fn own_positions(&self) -> impl Iterator<Item = usize> {
-        (0..self.script().len()).filter(|index| self.rule_of(*index).is_none())
+        (0..self.fault_schedule().len()).filter(|index| self.rule_of(*index).is_none())
     }
 
     /// The schedule's own entries, as [`edit`](Run::edit) takes them and a record stores them.
     pub fn own_script(&self) -> Vec<Scheduled> {
-        self.own_positions().map(|index| self.script()[index].clone()).collect()
+        self.own_positions().map(|index| self.fault_schedule()[index].clone()).collect()
     }
 
     /// How many of the schedule's own entries precede position `index`.

@@ -162,7 +162,7 @@ fn initial_conditions_hold_from_the_boot_however_they_got_into_the_script() {
         assert_eq!(one.link_model(link(n(1), n(3))).delay.median(), ms(40));
         assert_eq!(one.intervene(Intervention::Pause(n(2))).unwrap(), []);
         assert_eq!(
-            (one.script().len(), one.known_marks().len()),
+            (one.fault_schedule().len(), one.known_marks().len()),
             (2, 1),
             "the regions stay, and are no fault"
         );

@@ -77,7 +77,7 @@ fn intervening_live_equals_the_recorded_script() {
         assert_eq!(live.intervene(what), Ok(Vec::new()));
     }
     live.seek(END).unwrap();
-    let recorded = live.script().to_vec();
+    let recorded = live.fault_schedule().to_vec();
     let mut replayed = run(setup(), recorded);
     replayed.seek(END).unwrap();
     assert_eq!(replayed.digest(), live.digest());
@@ -93,13 +93,13 @@ fn an_intervention_between_two_events_of_one_instant_finds_its_place_again() {
     live.step_forward().unwrap();
     assert_eq!(live.next_at(), Some(live.now()), "more is to happen at this instant");
     live.intervene(Intervention::Crash(n(2), CrashKind::KeepWritten)).unwrap();
-    assert_eq!(live.script()[0].rank, 1);
+    assert_eq!(live.fault_schedule()[0].rank, 1);
     live.seek(END).unwrap();
 
-    let mut replayed = run(constant, live.script().to_vec());
+    let mut replayed = run(constant, live.fault_schedule().to_vec());
     replayed.seek(END).unwrap();
     assert_eq!(replayed.digest(), live.digest());
-    let mut ranked_otherwise = live.script().to_vec();
+    let mut ranked_otherwise = live.fault_schedule().to_vec();
     ranked_otherwise[0].rank = 0;
     let mut other = run(live.world().setup().clone(), ranked_otherwise);
     other.seek(END).unwrap();
@@ -117,7 +117,7 @@ fn intervening_in_the_past_discards_the_future_and_can_be_undone() {
     assert_ne!(edited.digest(), end);
 
     edited.seek(SimTime::from_millis(299)).unwrap();
-    let before = edited.script()[..edited.applied()].to_vec();
+    let before = edited.fault_schedule()[..edited.applied()].to_vec();
     edited.edit([before, discarded].concat()).unwrap();
     edited.seek(END).unwrap();
     assert_eq!(edited.digest(), end);
@@ -156,7 +156,7 @@ fn what_is_done_after_a_line_that_asked_to_come_last_comes_after_it_in_a_replay_
     live.intervene(Intervention::Restart(n(2))).unwrap();
     assert_eq!(live.outcome(1).map(|applied| applied.refused), Some(None), "there was something to restart");
     live.seek(END).unwrap();
-    let mut replayed = run(setup(), live.script().to_vec());
+    let mut replayed = run(setup(), live.fault_schedule().to_vec());
     replayed.seek(END).unwrap();
     assert_eq!(replayed.digest(), live.digest());
 }
@@ -184,5 +184,5 @@ fn who_is_not_there_cannot_be_harmed() {
     assert_eq!(refused.to_string(), "n9 is not in this run");
     let refused = small.intervene(Intervention::Pause(c(1))).unwrap_err();
     assert!(refused.to_string().contains("c1 is a client"));
-    assert_eq!(small.script(), []);
+    assert_eq!(small.fault_schedule(), []);
 }

@@ -67,7 +67,7 @@ fn orders(run: &ToyRun) -> impl Fn(Link, Step) -> bool {
     let original = run.world().setup().link.fifo;
     for event in all_events(run) {
         let EventKind::Intervene { index, .. } = event.kind else { continue };
-        match &run.script()[index as usize] {
+        match &run.fault_schedule()[index as usize] {
             Scheduled { what: Intervention::SetLink(link, model), .. } => {
                 changes.entry(*link).or_default().push((event.step, model.fifo));
             }

@@ -134,7 +134,8 @@ fn check_same(seen: &dyn Run, expected: &dyn Run) {
     assert_eq!(seen.history(), expected.history());
     assert_eq!(seen.known_marks(), expected.known_marks());
     assert_eq!(seen.sent_by_kind(), expected.sent_by_kind());
-    let outcomes = |run: &dyn Run| (0..run.script().len()).map(|at| run.outcome(at)).collect::<Vec<_>>();
+    let outcomes =
+        |run: &dyn Run| (0..run.fault_schedule().len()).map(|at| run.outcome(at)).collect::<Vec<_>>();
     assert_eq!(outcomes(seen), outcomes(expected));
     check_log(seen, expected);
 }
@@ -190,7 +191,7 @@ proptest! {
         branch.intervene(what).unwrap();
         branch.seek(END).unwrap();
         prop_assert_eq!((trunk.digest(), trunk.known()), (here, known));
-        check_same(&*branch, &straight(seed, branch.script(), END));
+        check_same(&*branch, &straight(seed, branch.fault_schedule(), END));
         trunk.seek(END).unwrap();
         check_same(&trunk, &straight(seed, &script, END));
     }

@@ -55,7 +55,7 @@ pub(crate) fn events(run: &dyn Run, steps: RangeInclusive<u64>) -> impl DoubleEn
 /// The participant at which an event occurred, including the target of an intervention.
 pub(crate) fn participant(run: &dyn Run, event: &Event) -> Option<NodeId> {
     match event.kind {
-        EventKind::Intervene { index, .. } => run.script().get(index as usize)?.what.target(),
+        EventKind::Intervene { index, .. } => run.fault_schedule().get(index as usize)?.what.target(),
         _ => event.kind.node(),
     }
 }

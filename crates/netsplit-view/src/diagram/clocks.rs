@@ -6,7 +6,7 @@ use netsplit_sim::run::Run;
 
 /// Whether any line of the sequence sets a clock.
 pub(crate) fn are_set(run: &dyn Run) -> bool {
-    run.script().iter().any(|entry| matches!(entry.what, Intervention::ClockOffset(..)))
+    run.fault_schedule().iter().any(|entry| matches!(entry.what, Intervention::ClockOffset(..)))
 }
 
 /// `new, t=−4.984s`, if the sequence sets a clock. True time begins at 0. The time is one word, so that a box does not

@@ -294,7 +294,7 @@ impl Case {
 
     /// When the servers stop and go on.
     fn outages_of(&self, servers: &[NodeId], first: Step, last: Step, scenes: &[Scene]) -> Vec<Item> {
-        let entries = self.run.script().iter().enumerate().filter_map(|(entry, scheduled)| {
+        let entries = self.run.fault_schedule().iter().enumerate().filter_map(|(entry, scheduled)| {
             let step = self.applied_in(entry).filter(|step| (first..=last).contains(step))?;
             let (server, status, words) =
                 wording::fault(&scheduled.what).filter(|it| servers.contains(&it.0))?;
@@ -312,7 +312,7 @@ impl Case {
         let flights = Vec::from_iter(drawn.iter().map(|index| &self.tape.messages[*index]));
         let walls = fault::scheduled(&*self.run).into_iter().filter_map(|fault| {
             let (FaultKind::Wall(id), Intervention::SetWall(_, links)) =
-                (fault.kind, &self.run.script()[fault.start.entry].what)
+                (fault.kind, &self.run.fault_schedule()[fault.start.entry].what)
             else {
                 return None;
             };

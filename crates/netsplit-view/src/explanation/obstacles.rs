@@ -131,7 +131,7 @@ impl Case {
 
     /// The interventions up to the end that pass a test.
     pub(super) fn interventions(&self, test: impl Fn(&Intervention) -> bool) -> Vec<Scene> {
-        let entries = self.run.script().iter().enumerate().filter(|(_, entry)| test(&entry.what));
+        let entries = self.run.fault_schedule().iter().enumerate().filter(|(_, entry)| test(&entry.what));
         let scenes = entries.filter_map(|(entry, _)| {
             let mut scene = Scene::at(self.applied_in(entry)?);
             scene.say(intervention_text::told_at(&*self.run, entry)?);
@@ -154,7 +154,7 @@ impl Case {
     /// Begins a scene with what the fault schedule has done to its messages, except those that are `drawn` before it.
     pub(super) fn tell_tampering(&self, scene: &mut Scene, drawn: &mut BTreeSet<MessageIndex>) {
         let own = Vec::from_iter(scene.all_messages().filter(|index| drawn.insert(*index)));
-        let told = self.run.script().iter().enumerate().filter_map(|(entry, scheduled)| {
+        let told = self.run.fault_schedule().iter().enumerate().filter_map(|(entry, scheduled)| {
             let id = scheduled.what.message().filter(|_| self.applied_in(entry).is_some())?;
             let flight =
                 own.iter().map(|index| &self.tape.messages[*index]).find(|flight| match scheduled.what {

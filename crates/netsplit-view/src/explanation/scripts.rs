@@ -98,7 +98,7 @@ impl Case {
 
     /// The messages that the fault schedule has delayed.
     fn delayed(&self) -> Vec<MessageIndex> {
-        let delayed = self.run.script().iter().filter_map(|scheduled| match scheduled.what {
+        let delayed = self.run.fault_schedule().iter().filter_map(|scheduled| match scheduled.what {
             Intervention::Retime(id, at) if at > scheduled.at => Some(id),
             _ => None,
         });

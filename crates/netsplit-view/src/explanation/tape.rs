@@ -151,7 +151,7 @@ impl Tape {
     fn follow(&mut self, run: &dyn Run, sent: &Sent, step: Step) {
         let is_part_of_crash = || {
             let Some(EventKind::Intervene { index, .. }) = self.event(step).kind else { return false };
-            scheduled_faults(run.script())
+            scheduled_faults(run.fault_schedule())
                 .any(|fault| (fault.start + 1..fault.end).contains(&(index as usize)))
         };
         let hindrance = match sent.fate {

@@ -13,14 +13,14 @@ pub struct ObservedOperation {
     /// When it was invoked.
     pub at: SimTime,
     /// Its outcome so far.
-    pub fate: Fate,
+    pub fate: RequestEnd,
     /// Its latency, or its age if it has no response.
     pub took: SimDuration,
 }
 
 /// The outcome of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fate {
+pub enum RequestEnd {
     /// The operation received a response.
     Answered,
     /// The operation was rejected with an error, which does not count as answered.
@@ -31,7 +31,7 @@ pub enum Fate {
     Waiting,
 }
 
-impl Fate {
+impl RequestEnd {
     /// Returns whether the operation has no response, not even an error.
     pub const fn is_open(self) -> bool {
         matches!(self, Self::GivenUp | Self::Waiting)
@@ -46,11 +46,11 @@ pub fn asked(run: &dyn Run) -> Vec<ObservedOperation> {
 fn one(run: &dyn Run, row: &OpRow) -> ObservedOperation {
     let returned = row.returned_by(run.step());
     let fate = match &returned {
-        None => Fate::Waiting,
-        Some((_, Outcome::Info)) => Fate::GivenUp,
+        None => RequestEnd::Waiting,
+        Some((_, Outcome::Info)) => RequestEnd::GivenUp,
         // A compare-and-set that finds an unexpected value counts as answered.
-        Some((_, Outcome::Fail)) if row.operation.function != Function::Cas => Fate::Refused,
-        Some(_) => Fate::Answered,
+        Some((_, Outcome::Fail)) if row.operation.function != Function::Cas => RequestEnd::Refused,
+        Some(_) => RequestEnd::Answered,
     };
     // A client that gave up never receives a response, so the operation's age keeps growing.
     let end = returned.filter(|_| !fate.is_open()).map_or(run.now(), |(moment, _)| moment.time);

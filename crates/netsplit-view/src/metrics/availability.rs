@@ -52,7 +52,9 @@ fn bar(axis: &TimeAxis, sample: &Sample) -> Option<TimeBar> {
 /// `39 of 40 answered; 7 of 8 while the wall was up; 2 in flight`.
 fn note(run: &dyn Run, measured: &MeasuredRun<'_>, selection: &Selection) -> String {
     let is_wall = |fault: &FaultPeriod| {
-        run.script().get(fault.entry).is_some_and(|entry| matches!(entry.what, Intervention::SetWall(..)))
+        run.fault_schedule()
+            .get(fault.entry)
+            .is_some_and(|entry| matches!(entry.what, Intervention::SetWall(..)))
     };
     let whole = measured.measurements.summary(selection, Period::Whole);
     let walled = measured.measurements.during_any(selection, is_wall);

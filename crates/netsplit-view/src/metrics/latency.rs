@@ -5,7 +5,7 @@ use netsplit_sim::time::SimDuration;
 use netsplit_words::say;
 
 use super::Series;
-use super::asked::{Fate, ObservedOperation};
+use super::asked::{ObservedOperation, RequestEnd};
 use super::scale::DurationScale;
 use crate::format;
 use crate::timeline::Tick;
@@ -91,7 +91,7 @@ pub fn latency(runs: &[Series<'_>]) -> Option<LatencyPicture> {
 
 /// The operations that have a latency, which excludes rejected ones.
 fn timed(asked: &[ObservedOperation]) -> impl Iterator<Item = &ObservedOperation> {
-    asked.iter().filter(|one| one.fate != Fate::Refused)
+    asked.iter().filter(|one| one.fate != RequestEnd::Refused)
 }
 
 /// The numbers of answered and unanswered operations in each bin.
@@ -165,10 +165,10 @@ pub(super) fn marks(percentiles: &[Percentile], scale: DurationScale) -> Vec<Per
 }
 
 fn answered(asked: &[ObservedOperation]) -> String {
-    let of = |fate: Fate| asked.iter().filter(|one| one.fate == fate).count() as u64;
-    let share = super::share(of(Fate::Answered), asked.len() as u64);
+    let of = |fate: RequestEnd| asked.iter().filter(|one| one.fate == fate).count() as u64;
+    let share = super::share(of(RequestEnd::Answered), asked.len() as u64);
     let all = format::grouped(asked.len() as u64);
-    match of(Fate::Refused) {
+    match of(RequestEnd::Refused) {
         0 => say!("{share} of {all} answered", share, all),
         refused => {
             say!(
@@ -185,7 +185,7 @@ fn unanswered(asked: &[ObservedOperation]) -> String {
     let open = || asked.iter().filter(|one| one.fate.is_open());
     let Some(oldest) = open().map(|one| one.took).max() else { return String::new() };
     let (count, oldest) = (format::grouped(open().count() as u64), format::duration(oldest));
-    match open().filter(|one| one.fate == Fate::GivenUp).count() as u64 {
+    match open().filter(|one| one.fate == RequestEnd::GivenUp).count() as u64 {
         0 => say!("{count} unanswered, the oldest for {oldest}", count, oldest),
         given_up => say!(
             "{count} unanswered ({given_up} timed out), the oldest for {oldest}",
@@ -210,7 +210,7 @@ mod tests {
 
     use super::*;
 
-    fn taking(millis: u64, fate: Fate) -> ObservedOperation {
+    fn taking(millis: u64, fate: RequestEnd) -> ObservedOperation {
         ObservedOperation {
             client: NodeId::client(0),
             at: SimTime::ZERO,
@@ -230,15 +230,16 @@ mod tests {
 
     #[test]
     fn percentiles_are_of_the_operations_themselves() {
-        let asked: Vec<ObservedOperation> = (1..=100).map(|millis| taking(millis, Fate::Answered)).collect();
+        let asked: Vec<ObservedOperation> =
+            (1..=100).map(|millis| taking(millis, RequestEnd::Answered)).collect();
         assert_eq!(texts(&shown(&asked)), ["50 ms", "95 ms", "99 ms", "100 ms"]);
     }
 
     #[test]
     fn an_unanswered_operation_counts_with_its_age_and_what_hangs_on_it_is_at_least_that() {
         let mut asked: Vec<ObservedOperation> =
-            (1..=99).map(|millis| taking(millis, Fate::Answered)).collect();
-        asked.push(taking(500, Fate::Waiting));
+            (1..=99).map(|millis| taking(millis, RequestEnd::Answered)).collect();
+        asked.push(taking(500, RequestEnd::Waiting));
         let row = shown(&asked);
         assert_eq!(texts(&row), ["50 ms", "95 ms", "99 ms", "≥ 500 ms"]);
         assert_eq!(row.answered, "99 % of 100 answered");
@@ -248,8 +249,8 @@ mod tests {
     #[test]
     fn a_young_unanswered_operation_makes_every_percentile_above_its_age_a_lower_bound() {
         let mut asked: Vec<ObservedOperation> =
-            (1..=99).map(|millis| taking(millis, Fate::Answered)).collect();
-        asked.push(taking(60, Fate::GivenUp));
+            (1..=99).map(|millis| taking(millis, RequestEnd::Answered)).collect();
+        asked.push(taking(60, RequestEnd::GivenUp));
         let row = shown(&asked);
         assert_eq!(texts(&row), ["50 ms", "≥ 94 ms", "≥ 98 ms", "≥ 99 ms"]);
         assert_eq!(row.unanswered, "1 unanswered (1 timed out), the oldest for 60 ms");
@@ -257,20 +258,20 @@ mod tests {
 
     #[test]
     fn a_refusal_is_no_answer_and_has_no_latency() {
-        let row = shown(&[taking(5, Fate::Answered), taking(900, Fate::Refused)]);
+        let row = shown(&[taking(5, RequestEnd::Answered), taking(900, RequestEnd::Refused)]);
         assert_eq!(texts(&row), ["5.0 ms"; 4]);
         assert_eq!(row.answered, "50 % of 2 answered, 1 refused");
     }
 
     #[test]
     fn percentiles_at_one_place_share_a_mark() {
-        let row = shown(&[taking(5, Fate::Answered)]);
+        let row = shown(&[taking(5, RequestEnd::Answered)]);
         assert_eq!(row.marks.iter().map(|mark| mark.label.as_str()).collect::<Vec<_>>(), ["p50–p99.9"]);
     }
 
     #[test]
     fn every_operation_is_in_a_bin() {
-        let asked: Vec<ObservedOperation> = (1..=64).map(|n| taking(n * n, Fate::Answered)).collect();
+        let asked: Vec<ObservedOperation> = (1..=64).map(|n| taking(n * n, RequestEnd::Answered)).collect();
         let edges = DurationScale::over(asked.iter().map(|one| one.took)).expect("values").edges(BINS);
         let total: u32 = counts(&asked, &edges).iter().map(|[answered, _]| answered).sum();
         assert_eq!(total, 64);

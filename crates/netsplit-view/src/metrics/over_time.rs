@@ -7,7 +7,7 @@ use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::say;
 
 use super::Series;
-use super::asked::{Fate, ObservedOperation};
+use super::asked::{ObservedOperation, RequestEnd};
 use super::sides::SideOf;
 use crate::format;
 use crate::timeline::{self, Band, BandKind, Tick, Window};
@@ -142,7 +142,7 @@ pub fn throughput(axis: &TimeAxis, runs: &[Series<'_>]) -> Option<ThroughputPict
 /// Counts responses by arrival time.
 fn answers(axis: &TimeAxis, asked: &[ObservedOperation]) -> Vec<[u32; 3]> {
     let mut counts = vec![[0; 3]; axis.bars];
-    for one in asked.iter().filter(|one| one.fate == Fate::Answered) {
+    for one in asked.iter().filter(|one| one.fate == RequestEnd::Answered) {
         counts[axis.bar_of(one.at + one.took)][0] += 1;
     }
     counts
@@ -189,11 +189,11 @@ fn side_row(axis: &TimeAxis, run: Series<'_>, side: &SideOf) -> TimeRow {
     TimeRow { name, bars: axis.bars(&counts, whole), note: side_note(axis, &theirs) }
 }
 
-const fn part(fate: Fate) -> usize {
+const fn part(fate: RequestEnd) -> usize {
     match fate {
-        Fate::Answered => 0,
-        Fate::Refused | Fate::GivenUp => 1,
-        Fate::Waiting => 2,
+        RequestEnd::Answered => 0,
+        RequestEnd::Refused | RequestEnd::GivenUp => 1,
+        RequestEnd::Waiting => 2,
     }
 }
 
@@ -223,7 +223,7 @@ fn of<'a>(asked: impl Iterator<Item = &'a ObservedOperation> + Clone) -> (String
 }
 
 fn count<'a>(asked: impl Iterator<Item = &'a ObservedOperation>) -> u64 {
-    asked.filter(|one| one.fate == Fate::Answered).count() as u64
+    asked.filter(|one| one.fate == RequestEnd::Answered).count() as u64
 }
 
 /// The nines and the number of requests they are based on.
@@ -237,7 +237,7 @@ mod tests {
 
     use super::*;
 
-    fn asked(client: u16, millis: u64, fate: Fate) -> ObservedOperation {
+    fn asked(client: u16, millis: u64, fate: RequestEnd) -> ObservedOperation {
         let took = SimDuration::from_millis(10);
         ObservedOperation { client: NodeId::client(client), at: SimTime::from_millis(millis), fate, took }
     }
@@ -268,10 +268,10 @@ mod tests {
     #[test]
     fn each_side_counts_what_its_own_clients_asked_and_what_they_asked_while_the_wall_stood() {
         let all = [
-            asked(0, 100, Fate::Answered),
-            asked(0, 600, Fate::GivenUp),
-            asked(0, 700, Fate::Waiting),
-            asked(1, 650, Fate::Answered),
+            asked(0, 100, RequestEnd::Answered),
+            asked(0, 600, RequestEnd::GivenUp),
+            asked(0, 700, RequestEnd::Waiting),
+            asked(1, 650, RequestEnd::Answered),
         ];
         let runs = [Series { name: "", asked: &all }];
         let shown = availability(&axis(1_000, Some((500, 900))), &runs, &[side(0), side(1)]).expect("asked");
@@ -289,10 +289,10 @@ mod tests {
     #[test]
     fn a_bar_of_availability_is_whole_and_one_of_throughput_as_tall_as_its_share_of_the_tallest() {
         let all = [
-            asked(0, 100, Fate::Answered),
-            asked(0, 101, Fate::Waiting),
-            asked(0, 500, Fate::Answered),
-            asked(0, 501, Fate::Answered),
+            asked(0, 100, RequestEnd::Answered),
+            asked(0, 101, RequestEnd::Waiting),
+            asked(0, 500, RequestEnd::Answered),
+            asked(0, 501, RequestEnd::Answered),
         ];
         let runs = [Series { name: "", asked: &all }];
         let axis = axis(1_000, None);

@@ -45,7 +45,7 @@ fn standing(run: &dyn Run) -> Option<BTreeSet<Link>> {
 
 fn last(run: &dyn Run) -> Option<BTreeSet<Link>> {
     let raised = fault::so_far(run).into_iter().rfind(|fault| matches!(fault.kind, FaultKind::Wall(_)));
-    match &run.script().get(raised?.start.entry)?.what {
+    match &run.fault_schedule().get(raised?.start.entry)?.what {
         Intervention::SetWall(_, cuts) => Some(cuts.clone()),
         _ => None,
     }

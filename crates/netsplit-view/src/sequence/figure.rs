@@ -3,7 +3,7 @@
 use netsplit_scenarios::sequence::transcript::Transcript;
 use netsplit_scenarios::sequence::transcript::history::TypedHistory;
 use netsplit_scenarios::sequence::transcript::messages::Execution;
-use netsplit_scenarios::sequence::{Draft, LineResult, Verdict};
+use netsplit_scenarios::sequence::{Draft, LineResult, LineStatus};
 use netsplit_words::say;
 
 use super::{bars, events};
@@ -34,7 +34,7 @@ impl Figure {
         };
         for (step, line) in (1..).zip(draft.steps()) {
             match draft.transcript()? {
-                _ if line.verdict != Verdict::Holds => figure.notes.extend(failure(line)),
+                _ if line.verdict != LineStatus::Holds => figure.notes.extend(failure(line)),
                 // An expectation that is met only tests the figure, unless it has drawn a cut.
                 Transcript::Messages(execution)
                     if draft.asks(step) || execution.cuts.iter().any(|cut| cut.line == line.number) =>
@@ -43,7 +43,7 @@ impl Figure {
                 }
                 _ => {}
             }
-            let caption = line.caption.iter().filter(|_| line.verdict == Verdict::Holds);
+            let caption = line.caption.iter().filter(|_| line.verdict == LineStatus::Holds);
             // The captions of a question are its tasks.
             let style = if draft.is_question() { TextStyle::Strong } else { TextStyle::Caption };
             figure.notes.extend(caption.map(|caption| style.of(caption)));

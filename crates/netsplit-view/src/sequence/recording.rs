@@ -131,7 +131,7 @@ impl<'a> Recorder<'a> {
             EventKind::Deliver { message, arrival, .. } => handled = self.receive(message, arrival),
             EventKind::Durable { .. } => handled = event.cause.and_then(|cause| self.handled_in(cause.0)),
             EventKind::Intervene { index, refused: None } => {
-                let what = self.run.script()[index as usize].what.clone();
+                let what = self.run.fault_schedule()[index as usize].what.clone();
                 self.record_fault(&what);
                 node = self.run.topology().servers().find(|id| self.run.changed_at(*id) == event.step);
             }

@@ -1,6 +1,6 @@
 //! The words beside the lines of a sequence's diagram.
 
-use netsplit_scenarios::sequence::{Draft, LineResult, Verdict};
+use netsplit_scenarios::sequence::{Draft, LineResult, LineStatus};
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
@@ -14,7 +14,7 @@ pub(super) fn of_line(draft: &Draft, step: usize, line: &LineResult) -> Vec<Rema
     }
     let mut all = Vec::from_iter(line.supplied.iter().map(|it| TextStyle::Note.of(&it.sentence)));
     if draft.is_attempt(step) {
-        let heading = Verdict::Impossible.heading().unwrap_or_default();
+        let heading = LineStatus::Impossible.heading().unwrap_or_default();
         all.push(TextStyle::Alarm.of(format!("{heading} {reason}")));
     } else if line.text.ends_with('?') {
         all.extend(line.sentences.first().map(|answer| TextStyle::Label.of(answer)));

@@ -77,7 +77,8 @@ fn band(shown: VisibleRun<'_>, scale: &Scale, order: &Lanes, fault: Fault<'_>) -
 
 /// The partition that a wall puts each lane in; empty for other faults.
 fn parts(run: &dyn Run, order: &Lanes, index: usize) -> Vec<usize> {
-    let Some(Intervention::SetWall(_, cuts)) = run.script().get(index).map(|entry| &entry.what) else {
+    let Some(Intervention::SetWall(_, cuts)) = run.fault_schedule().get(index).map(|entry| &entry.what)
+    else {
         return Vec::new();
     };
     let everyone = run.topology().everyone();
@@ -109,7 +110,7 @@ impl<'a> Walls<'a> {
         let run = shown.run;
         let step = |index: usize| run.outcome(index).map(|applied| applied.moment.step);
         let walls = fault::scheduled(run).into_iter().filter_map(|fault| {
-            let scheduled = run.script().get(fault.start.entry)?;
+            let scheduled = run.fault_schedule().get(fault.start.entry)?;
             let Intervention::SetWall(_, cuts) = &scheduled.what else { return None };
             // The record's fault schedule may contain muted entries that the run's does not.
             let drawn = script.iter().find(|entry| entry.at == scheduled.at && entry.what == scheduled.what);

@@ -65,7 +65,9 @@ impl<'a> Messages<'a> {
     fn copied(&self, event: &Event) -> Option<f64> {
         let EventKind::Intervene { index, .. } = event.kind else { return None };
         let run = self.shown.run;
-        let Intervention::Duplicate(original) = run.script().get(index as usize)?.what else { return None };
+        let Intervention::Duplicate(original) = run.fault_schedule().get(index as usize)?.what else {
+            return None;
+        };
         let mut earlier = (event.step.0.saturating_sub(LOOK_BACK)..event.step.0).rev().map(Step);
         let of = |step: Step| run.sent(step).iter().find(|row| row.id == original);
         let (sent, row) = earlier.find_map(|step| Some((step, of(step)?)))?;
@@ -103,7 +105,7 @@ impl<'a> Messages<'a> {
 /// Changes that interventions in these steps made to messages, sorted by message and time.
 fn changes(shown: VisibleRun<'_>, earliest: Step) -> Vec<(MessageId, Moment, Sent)> {
     let mut changes: Vec<(MessageId, Moment, Sent)> = Vec::new();
-    let applied = (0..shown.run.script().len()).map_while(|index| shown.run.outcome(index));
+    let applied = (0..shown.run.fault_schedule().len()).map_while(|index| shown.run.outcome(index));
     let seen = applied.map(|applied| applied.moment).filter(|moment| moment.step >= earliest);
     for moment in seen.take_while(|moment| moment.step <= shown.horizon.step) {
         changes.extend(shown.run.changed(moment.step).iter().map(|row| (row.id, moment, *row)));

@@ -62,7 +62,7 @@ pub(crate) fn forged(run: &dyn Run) -> Option<Finding> {
 /// only reports that they drift.
 pub(crate) fn drift(run: &dyn Run) -> Option<Finding> {
     let banner = banner(run, Assumption::BoundedDrift)?;
-    let made = run.script().iter().take(run.applied()).filter_map(|entry| match entry.what {
+    let made = run.fault_schedule().iter().take(run.applied()).filter_map(|entry| match entry.what {
         Intervention::ClockDrift(id, ppm) if ppm != 0 => Some(id),
         _ => None,
     });
@@ -79,7 +79,7 @@ fn banner(run: &dyn Run, assumption: Assumption) -> Option<String> {
 
 /// The interventions that have taken effect so far.
 fn effective(run: &dyn Run) -> impl Iterator<Item = (&Intervention, Moment)> {
-    run.script().iter().enumerate().take(run.applied()).filter_map(|(index, entry)| {
+    run.fault_schedule().iter().enumerate().take(run.applied()).filter_map(|(index, entry)| {
         Some((&entry.what, run.outcome(index).filter(|applied| applied.refused.is_none())?.moment))
     })
 }

@@ -4,7 +4,7 @@ use netsplit_checkers::evidence::{Doubt, Evidence, Judgement};
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::measure::{Measurements, Period, Selection};
 use netsplit_scenarios::registry::judge;
-use netsplit_sim::availability::{Availability, Outage, StreamReport, Verdict};
+use netsplit_sim::availability::{Availability, Outage, Service, StreamReport};
 use netsplit_sim::fault;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
@@ -90,17 +90,17 @@ fn by_client(streams: &[StreamReport]) -> impl Iterator<Item = &[StreamReport]> 
 }
 
 /// The name and the status of a finding with this verdict.
-pub(super) fn grade(verdict: Verdict) -> (&'static str, Status) {
+pub(super) fn grade(verdict: Service) -> (&'static str, Status) {
     match verdict {
-        Verdict::Available => ("available", Status::Ok),
-        Verdict::NoAnswerYet | Verdict::Straggling(_) | Verdict::Stalled(_) => ("waiting", Status::Pending),
-        Verdict::ServedSince(_) | Verdict::Recovered(_) => ("available-again", Status::Degraded),
-        Verdict::SomeFailed | Verdict::SomeFail(_) | Verdict::PartlyServed => {
+        Service::Available => ("available", Status::Ok),
+        Service::NoAnswerYet | Service::Straggling(_) | Service::Stalled(_) => ("waiting", Status::Pending),
+        Service::ServedSince(_) | Service::Recovered(_) => ("available-again", Status::Degraded),
+        Service::SomeFailed | Service::SomeFail(_) | Service::PartlyServed => {
             ("partly-available", Status::Degraded)
         }
-        Verdict::NotTriedAgain => ("was-unavailable", Status::Degraded),
-        Verdict::MostFail(_) => ("partly-available", Status::Failed),
-        Verdict::Unavailable => ("unavailable", Status::Failed),
+        Service::NotTriedAgain => ("was-unavailable", Status::Degraded),
+        Service::MostFail(_) => ("partly-available", Status::Failed),
+        Service::Unavailable => ("unavailable", Status::Failed),
     }
 }
 
@@ -110,44 +110,44 @@ fn headline(streams: &[StreamReport]) -> Option<Finding> {
     let who = || clients_with(worst.verdict, streams);
     let total = |count: fn(&StreamReport) -> u64| streams.iter().map(count).sum::<u64>();
     let title = match worst.verdict {
-        Verdict::Available => say!("Available").to_owned(),
-        Verdict::NoAnswerYet if total(|it| it.served) == 0 => say!("No answer yet").to_owned(),
-        Verdict::NoAnswerYet => say!("No answer yet for {who}", who = who()),
-        Verdict::Straggling(time) => {
+        Service::Available => say!("Available").to_owned(),
+        Service::NoAnswerYet if total(|it| it.served) == 0 => say!("No answer yet").to_owned(),
+        Service::NoAnswerYet => say!("No answer yet for {who}", who = who()),
+        Service::Straggling(time) => {
             say!("Some requests have waited for {time}", time = format::elapsed(time))
         }
-        Verdict::ServedSince(at) => say!("Available again since {at}", at),
-        Verdict::SomeFailed => {
+        Service::ServedSince(at) => say!("Available again since {at}", at),
+        Service::SomeFailed => {
             say!(
                 "{share} of requests failed",
                 share = requests::share(total(|it| it.failed), total(|it| it.served))
             )
         }
-        Verdict::Recovered(_) => {
+        Service::Recovered(_) => {
             say!("Available again after {time}", time = outage::length(worst.longest()?))
         }
-        Verdict::PartlyServed => say!("Some requests of {who} get no answer", who = who()),
-        Verdict::NotTriedAgain => say!("Was unavailable for {who}", who = who()),
-        Verdict::SomeFail(ppm) | Verdict::MostFail(ppm) if worst.group.is_read => {
+        Service::PartlyServed => say!("Some requests of {who} get no answer", who = who()),
+        Service::NotTriedAgain => say!("Was unavailable for {who}", who = who()),
+        Service::SomeFail(ppm) | Service::MostFail(ppm) if worst.group.is_read => {
             say!("{share} of reads fail now for {who}", share = requests::percent(ppm), who = who())
         }
-        Verdict::SomeFail(ppm) | Verdict::MostFail(ppm) => {
+        Service::SomeFail(ppm) | Service::MostFail(ppm) => {
             say!("{share} of writes fail now for {who}", share = requests::percent(ppm), who = who())
         }
-        Verdict::Stalled(time) => {
+        Service::Stalled(time) => {
             say!("No answer to {who} for {time}", who = who(), time = format::elapsed(time))
         }
-        Verdict::Unavailable if !is_one_kind_down(worst, streams) => {
+        Service::Unavailable if !is_one_kind_down(worst, streams) => {
             say!("Unavailable for {who}", who = who())
         }
-        Verdict::Unavailable if worst.group.is_read => say!("Reads unavailable for {who}", who = who()),
-        Verdict::Unavailable => say!("Writes unavailable for {who}", who = who()),
+        Service::Unavailable if worst.group.is_read => say!("Reads unavailable for {who}", who = who()),
+        Service::Unavailable => say!("Writes unavailable for {who}", who = who()),
     };
     let (name, status) = grade(worst.verdict);
     Some(Finding::new(name, status, &title, ""))
 }
 
-fn clients_with(verdict: Verdict, streams: &[StreamReport]) -> String {
+fn clients_with(verdict: Service, streams: &[StreamReport]) -> String {
     let mut clients =
         Vec::from_iter(streams.iter().filter(|it| it.verdict == verdict).map(|it| it.group.client));
     clients.dedup();
@@ -162,7 +162,7 @@ fn is_one_kind_down(worst: &StreamReport, streams: &[StreamReport]) -> bool {
     by_client(streams).all(|own| {
         let others = own.iter().filter(|it| it.group.is_read != worst.group.is_read && it.open.is_none());
         let served = others.filter_map(|it| it.latest_served).max();
-        let mut down = own.iter().filter(|it| it.verdict == Verdict::Unavailable);
+        let mut down = own.iter().filter(|it| it.verdict == Service::Unavailable);
         down.all(|it| it.group.is_read == worst.group.is_read && it.open.map(|open| open.from) < served)
     })
 }
@@ -186,7 +186,7 @@ fn point_to_longest(verdict: &mut Finding, run: &dyn Run, all: &Availability) {
             time = format::elapsed(longest.unobserved)
         ));
     }
-    if all.worst().is_some_and(|worst| worst.verdict == Verdict::NotTriedAgain) {
+    if all.worst().is_some_and(|worst| worst.verdict == Service::NotTriedAgain) {
         verdict.explanation.push(say!("What failed has not been tried again.").to_owned());
     }
 }

@@ -130,7 +130,7 @@ fn unsupported(run: &dyn Run, scenario: &Scenario) -> Vec<Finding> {
 
 /// The entries of the fault schedule that changed nothing. Initial conditions may well state what is usual.
 fn without_effect(run: &dyn Run) -> Vec<Finding> {
-    let entries = run.script().iter().enumerate().take(run.applied());
+    let entries = run.fault_schedule().iter().enumerate().take(run.applied());
     let others = entries.filter(|(_, entry)| entry.what.condition().is_none() && !entry.what.is_order());
     let mut idle = others.filter_map(|(index, entry)| {
         let applied = run.outcome(index)?;

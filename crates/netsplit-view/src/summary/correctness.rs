@@ -65,7 +65,7 @@ fn is_promised(run: &dyn Run, record: &RunRecord, what: Consistency) -> bool {
 /// Names the faults so far that the protocol does not claim to tolerate.
 fn assumed_away(run: &dyn Run, record: &RunRecord) -> Option<String> {
     let faults =
-        labels(&(&fault_types(&run.script()[..run.applied()]) - &Tolerance::of(record).ok()?.safety));
+        labels(&(&fault_types(&run.fault_schedule()[..run.applied()]) - &Tolerance::of(record).ok()?.safety));
     (!faults.is_empty()).then(|| say!("This run has {faults}, which the protocol assumes away.", faults))
 }
 

@@ -1,7 +1,7 @@
 //! Does a service map serve? Each route must, and its jobs must get done.
 
 use netsplit_scenarios::measure::{Measurements, Period, Selection};
-use netsplit_sim::availability::Verdict;
+use netsplit_sim::availability::Service;
 use netsplit_sim::describe::graph::{JobCounts, MapRun};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
@@ -21,7 +21,7 @@ pub(super) fn extend(answer: &mut Answer, run: &dyn Run, measurements: &Measurem
         let (all, name) = (measurements.summary(&selection, Period::Whole), protected(name));
         let streams = measurements.availability().streams.iter().filter(|it| it.group.route == Some(route));
         let worst = streams.map(|stream| stream.verdict).max();
-        down.extend((worst == Some(Verdict::Unavailable)).then(|| name.clone()));
+        down.extend((worst == Some(Service::Unavailable)).then(|| name.clone()));
         let status = worst.map_or(Status::Untested, |worst| availability::grade(worst).1);
         let detail = requests::of_load(all.answered(), all.failed(), || all.clone());
         answer.findings.push(Finding::new("route", status, &say!("Route {name}", name), &detail));

@@ -28,7 +28,7 @@ pub(super) fn not_done(run: &dyn Run) -> Vec<Finding> {
 }
 
 fn finding(run: &dyn Run, order: &GivenOrder) -> Finding {
-    let told = intervention_text::told(&run.script()[order.entry].what, run, false);
+    let told = intervention_text::told(&run.fault_schedule()[order.entry].what, run, false);
     let (at, what) = (order.since.time, told.trim_end_matches('.'));
     let because =
         |why: &str| format!("{what}. {}", order.state.reason(run.about()).as_deref().unwrap_or(why));

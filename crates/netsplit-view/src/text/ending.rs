@@ -130,7 +130,7 @@ fn reconciliation(run: &dyn Run) -> Option<String> {
     let walls = fault::so_far(run).into_iter().filter(|fault| matches!(fault.kind, FaultKind::Wall(_)));
     let wall = walls.max_by_key(|wall| wall.end.map_or(usize::MAX, |end| end.entry))?;
     let writes = || run.history().iter().rev().filter(|row| row.operation.function == Function::Write);
-    let Intervention::SetWall(_, cuts) = &run.script()[wall.start.entry].what else { return None };
+    let Intervention::SetWall(_, cuts) = &run.fault_schedule()[wall.start.entry].what else { return None };
     if writes().next()?.invoked.time > wall.end?.at {
         return None;
     }

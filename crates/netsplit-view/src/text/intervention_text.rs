@@ -96,7 +96,7 @@ pub fn told(what: &Intervention, run: &dyn Run, moved: bool) -> String {
 
 /// Describes the entry at `index` of the run's fault schedule, which may be part of a crash while sending.
 pub(crate) fn told_at(run: &dyn Run, index: usize) -> Option<String> {
-    let script = run.script();
+    let script = run.fault_schedule();
     let what = &script.get(index)?.what;
     let fault = match what {
         Intervention::Crash(..) | Intervention::Drop(_) => {
@@ -120,7 +120,7 @@ pub(crate) fn told_at(run: &dyn Run, index: usize) -> Option<String> {
 
 /// Whether the entry at `index` passes the change of the entry before it on to another server of a graph.
 fn continues_change(run: &dyn Run, index: usize) -> bool {
-    let Some([.., before, entry]) = run.script().get(..=index) else { return false };
+    let Some([.., before, entry]) = run.fault_schedule().get(..=index) else { return false };
     (before.at, before.rank) == (entry.at, entry.rank)
         && is_same_order(&before.what, &entry.what)
         && run.map().is_some()

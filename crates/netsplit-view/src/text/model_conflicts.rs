@@ -54,7 +54,7 @@ impl LastingFault {
 pub(crate) fn conflicts(run: &dyn Run) -> Vec<String> {
     let mut model = SystemModel::default();
     let mut found = BTreeSet::new();
-    for (index, entry) in run.script().iter().enumerate().take(run.applied()) {
+    for (index, entry) in run.fault_schedule().iter().enumerate().take(run.applied()) {
         if let Some(Condition::Model(next)) = entry.what.condition() {
             model = *next;
         }

@@ -32,7 +32,7 @@ pub struct ScriptLine {
 
 /// The whole fault schedule, in order.
 pub fn script(run: &dyn Run) -> Vec<ScriptLine> {
-    (0..run.script().len()).filter_map(|index| line(run, index)).collect()
+    (0..run.fault_schedule().len()).filter_map(|index| line(run, index)).collect()
 }
 
 /// The entries that no fault rule has added. They match the unmuted entries of the run's record.
@@ -49,7 +49,7 @@ pub fn of_rules(run: &dyn Run, most: usize) -> Vec<ScriptLine> {
 }
 
 fn line(run: &dyn Run, index: usize) -> Option<ScriptLine> {
-    let entry = run.script().get(index)?;
+    let entry = run.fault_schedule().get(index)?;
     let applied = run.outcome(index);
     let refused = applied.and_then(|applied| applied.refused).map(|reason| reason.to_string());
     Some(ScriptLine {

@@ -158,7 +158,7 @@ fn is_notable(run: &dyn Run, event: &Event) -> bool {
 /// The participant that an intervention targets, if there is exactly one.
 fn intervention_node(run: &dyn Run, event: &Event) -> Option<NodeId> {
     let EventKind::Intervene { index, .. } = event.kind else { return None };
-    run.script().get(index as usize)?.what.target()
+    run.fault_schedule().get(index as usize)?.what.target()
 }
 
 /// Describes an event without reference to the protocol's rules.

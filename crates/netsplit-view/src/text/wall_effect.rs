@@ -58,7 +58,7 @@ impl StaleRead {
 impl WallEffect {
     /// `None` unless walls divide the servers, and cut a client off from some of them.
     pub fn of(run: &dyn Run) -> Option<Self> {
-        let applied = &run.script()[..run.applied()];
+        let applied = &run.fault_schedule()[..run.applied()];
         let raised = applied.iter().rfind(|it| matches!(it.what, Intervention::SetWall(..)))?.at;
         sides(run).get(1)?;
         let of_client = |client| {

@@ -207,7 +207,9 @@ pub(crate) fn band_of(run: &dyn Run, fault: Fault<'_>) -> Option<(BandKind, Stri
     let topology = run.topology();
     let (kind, label) = match fault.kind {
         FaultKind::Wall(id) => {
-            let Intervention::SetWall(_, cuts) = &run.script()[fault.start.entry].what else { return None };
+            let Intervention::SetWall(_, cuts) = &run.fault_schedule()[fault.start.entry].what else {
+                return None;
+            };
             (BandKind::Wall(id), say!("wall: {groups}", groups = groups::words(cuts, topology)))
         }
         FaultKind::Crash(id) => (BandKind::Crash(id), say!("{id} crashed", id)),

@@ -46,7 +46,7 @@ fn acting(run: &dyn Run, event: &Event) -> Option<NodeId> {
             ..
         } => None,
         EventKind::Timer { waits: true, .. } | EventKind::Intervene { refused: Some(_), .. } => None,
-        EventKind::Intervene { index, .. } => run.script()[index as usize].what.target(),
+        EventKind::Intervene { index, .. } => run.fault_schedule()[index as usize].what.target(),
         kind => kind.node(),
     }
 }

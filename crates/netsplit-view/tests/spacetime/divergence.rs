@@ -89,7 +89,7 @@ fn another_parameter_shows_where_it_first_matters() {
 fn what_is_not_known_of_both_is_not_compared() {
     let (main, mut fork) = forked(500, Intervention::Crash(NodeId::server(0), CrashKind::KeepWritten));
     let mut short = main.fork();
-    short.edit(fork.script().to_vec()).expect("it is a script of this run");
+    short.edit(fork.fault_schedule().to_vec()).expect("it is a script of this run");
     short.seek(SimTime::from_millis(500)).expect("it runs");
     fork.seek(SimTime::from_millis(500)).expect("it runs");
     let found = compared(&*main, &*short);

@@ -7,7 +7,7 @@ use super::DetailsProps;
 use crate::state::model::Model;
 use crate::state::msg::{Choices, Frame, Msg, Panel};
 use crate::state::options::Controls;
-use crate::state::panel::Area;
+use crate::state::panel::Dock;
 use crate::widgets::button::{ButtonStyle, toggle};
 use crate::widgets::icon::Icon;
 
@@ -30,7 +30,7 @@ pub(super) fn buttons(props: &DetailsProps, shown: Panel) -> Html {
 
 /// The tabs of the sheet leave no room beside them, so it has the buttons only where they matter most.
 pub(super) fn of_sheet(props: &DetailsProps, shown: Panel) -> Html {
-    let wants_width = props.frame == Frame::Beside && shown.area() == Area::Drawer;
+    let wants_width = props.frame == Frame::Beside && shown.area() == Dock::Drawer;
     html! { if MEASURES.contains(&shown) || wants_width || props.choices.fills { <div class="panel-actions">{ buttons(props, shown) }</div> } }
 }
 

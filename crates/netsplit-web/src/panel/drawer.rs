@@ -10,7 +10,7 @@ use super::{DetailsProps, actions, content};
 use crate::browser::window;
 use crate::parts::ANALYSIS;
 use crate::state::msg::{Choices, Msg, Panel};
-use crate::state::panel::Area;
+use crate::state::panel::Dock;
 use crate::state::stage_contract::AppHandle;
 use crate::widgets::button::icon_button;
 use crate::widgets::icon::Icon;
@@ -23,7 +23,7 @@ const STEP: i32 = 24;
 /// The drawer; only its tabs while it is closed.
 pub(super) fn drawer(props: &DetailsProps) -> Html {
     let shown = props.there(props.drawer);
-    let head = tabs(&props.app, say!("Drawer"), &props.panels.tabs_in(Area::Drawer), shown);
+    let head = tabs(&props.app, say!("Drawer"), &props.panels.tabs_in(Dock::Drawer), shown);
     let Some(shown) = shown else {
         return html! {
             <section class="area-drawer panel" aria-label={say!("Drawer")}><div class="panel-head">{ head }</div></section>

@@ -43,7 +43,7 @@ use crate::state::model::ui::diagram::Diagram;
 use crate::state::model::ui::history_view::HistoryViewState;
 use crate::state::msg::{Choices, Frame, Msg, Panel, Selection};
 use crate::state::options::Panels;
-use crate::state::panel::Area;
+use crate::state::panel::Dock;
 use crate::state::stage_contract::AppHandle;
 use crate::widgets::button::icon_button;
 use crate::widgets::icon::Icon;
@@ -117,8 +117,8 @@ pub fn Details(props: &AllProps) -> Html {
     } else {
         html! {
             <>
-                if any(Area::Drawer) && (of.has_tabs || of.there(of.drawer).is_some()) { <Drawer ..part(turns.drawer) /> }
-                if any(Area::Side) { <Side ..part(turns.side) /> }
+                if any(Dock::Drawer) && (of.has_tabs || of.there(of.drawer).is_some()) { <Drawer ..part(turns.drawer) /> }
+                if any(Dock::Side) { <Side ..part(turns.side) /> }
             </>
         }
     };
@@ -166,7 +166,7 @@ fn side(props: &DetailsProps) -> Html {
     html! {
         <aside class="area-side panel" aria-label={say!("Side panel")}>
             <div class="panel-head">
-                { tabs(&props.app, say!("Side panel"), &props.panels.tabs_in(Area::Side), props.side) }
+                { tabs(&props.app, say!("Side panel"), &props.panels.tabs_in(Dock::Side), props.side) }
                 { icon_button(Icon::Close, say!("Close the side panel"), props.app.sends(Msg::Panel(shown))) }
             </div>
             { side_lesson(props, shown) }

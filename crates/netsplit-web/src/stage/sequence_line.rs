@@ -1,6 +1,6 @@
 //! Above the stage of a sequence: the line that is shown, and what came of it.
 
-use netsplit_scenarios::sequence::Verdict;
+use netsplit_scenarios::sequence::LineStatus;
 use netsplit_scenarios::sequence::offers::OfferKind;
 use netsplit_scenarios::sequence::transcript::Transcript;
 use netsplit_words::say;
@@ -84,9 +84,9 @@ fn result(model: &Model, sequence: &OpenSequence) -> Option<Html> {
     let line = sequence.draft().result(sequence.step())?;
     let note = sequence.note(sequence.step())?;
     // A caption describes what its author had in mind, which a line that fails has not shown.
-    let caption = line.caption.as_ref().filter(|_| line.verdict == Verdict::Holds);
+    let caption = line.caption.as_ref().filter(|_| line.verdict == LineStatus::Holds);
     // The stage has the table of typed logs, unless they cannot occur.
-    let is_drawn = sequence.step() == sequence.draft().first_step() && line.verdict == Verdict::Holds;
+    let is_drawn = sequence.step() == sequence.draft().first_step() && line.verdict == LineStatus::Holds;
     let sentences = match model.shows_sequence_text() {
         true => fitting(&note, caption.map_or(0, String::len), sequence.draft().is_attempt(sequence.step())),
         false if note.tone == NoteTone::Holds => &note.sentences,

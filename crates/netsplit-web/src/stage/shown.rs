@@ -110,7 +110,7 @@ impl StageSnapshot {
             summary: model.sides().versus().is_none().then(|| model.summary(side)).flatten().map(Rc::new),
             is_paused: motion.is_some(),
             flights: motion.map_or_else(Vec::new, |motion| flights(run, &scene, board, motion)),
-            untouched: run.script().is_empty(),
+            untouched: run.fault_schedule().is_empty(),
             served: served(run, model.ui().opened_at),
             dim: Rc::default(),
             scene: Rc::new(scene),

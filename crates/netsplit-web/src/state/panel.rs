@@ -4,7 +4,7 @@ use netsplit_words::{told, word};
 
 /// Where a panel stands if the window has room for two areas. Otherwise, all share one sheet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Area {
+pub enum Dock {
     /// Below the stage.
     Drawer,
     /// Beside the stage.
@@ -26,7 +26,7 @@ enum Offered {
 struct Row {
     name: &'static str,
     title: &'static str,
-    area: Area,
+    area: Dock,
     offered: Offered,
 }
 
@@ -42,7 +42,7 @@ macro_rules! panels {
         }
 
         static ROWS: &[Row] =
-            &[$(Row { name: $name, title: $title, area: Area::$area, offered: Offered::$offered }),*];
+            &[$(Row { name: $name, title: $title, area: Dock::$area, offered: Offered::$offered }),*];
     };
 }
 
@@ -106,7 +106,7 @@ impl Panel {
     }
 
     /// Where it belongs.
-    pub fn area(self) -> Area {
+    pub fn area(self) -> Dock {
         self.row().area
     }
 

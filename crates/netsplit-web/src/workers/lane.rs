@@ -14,7 +14,7 @@ pub(super) struct Lane {
 
 /// What becomes of a worker after a reply.
 #[derive(Debug, PartialEq)]
-pub(super) enum Fate {
+pub(super) enum WorkerState {
     Stays,
     /// A fresh worker takes over the lane.
     Replaced,
@@ -43,25 +43,25 @@ impl Lane {
         self.runs.iter().map(RunRequest::message)
     }
 
-    pub(super) fn receive(&mut self, reply: Reply) -> (Vec<Report>, Fate) {
+    pub(super) fn receive(&mut self, reply: Reply) -> (Vec<Report>, WorkerState) {
         match reply {
             Reply::Ready => {
                 let is_first = !std::mem::replace(&mut self.has_reported_ready, true);
-                (Vec::from_iter(is_first.then_some(Report::Ready(self.worker))), Fate::Stays)
+                (Vec::from_iter(is_first.then_some(Report::Ready(self.worker))), WorkerState::Stays)
             }
             Reply::Done(outcome) => {
                 let done =
                     |request: RunRequest| Report::Done { worker: self.worker, run: request.run, outcome };
-                (Vec::from_iter(self.runs.pop_front().map(done)), Fate::Stays)
+                (Vec::from_iter(self.runs.pop_front().map(done)), WorkerState::Stays)
             }
             Reply::Aborted(abort) => {
                 if let Some(request) = self.runs.front_mut() {
                     request.abort = Some(abort);
                 }
-                (Vec::new(), Fate::Replaced)
+                (Vec::new(), WorkerState::Replaced)
             }
-            Reply::Spent => (Vec::new(), Fate::Replaced),
-            Reply::Failed => (Vec::new(), Fate::Gone),
+            Reply::Spent => (Vec::new(), WorkerState::Replaced),
+            Reply::Failed => (Vec::new(), WorkerState::Gone),
         }
     }
 }
@@ -73,7 +73,7 @@ mod tests {
 
     fn lane_with(runs: &[u64]) -> Lane {
         let mut lane = Lane::new(2);
-        assert_eq!(lane.receive(Reply::Ready), (vec![Report::Ready(2)], Fate::Stays));
+        assert_eq!(lane.receive(Reply::Ready), (vec![Report::Ready(2)], WorkerState::Stays));
         for run in runs {
             lane.give(RunRequest::new(*run, None));
         }
@@ -87,16 +87,16 @@ mod tests {
             lane.receive(Reply::Done("{}".into())).0,
             [Report::Done { worker: 2, run: 4, outcome: "{}".into() }]
         );
-        assert_eq!(lane.receive(Reply::Failed).1, Fate::Gone);
+        assert_eq!(lane.receive(Reply::Failed).1, WorkerState::Gone);
     }
 
     #[test]
     fn after_a_panic_a_fresh_worker_repeats_the_run_and_the_caller_does_not_notice() {
         let abort = || Abort { steps: 3, reason: "overflow".into() };
         let mut lane = lane_with(&[4, 5]);
-        assert_eq!(lane.receive(Reply::Aborted(abort())), (Vec::new(), Fate::Replaced));
+        assert_eq!(lane.receive(Reply::Aborted(abort())), (Vec::new(), WorkerState::Replaced));
         let repeated = RunRequest { abort: Some(abort()), ..RunRequest::new(4, None) };
         assert_eq!(Vec::from_iter(lane.requests()), [repeated.message(), RunRequest::new(5, None).message()]);
-        assert_eq!(lane.receive(Reply::Ready), (Vec::new(), Fate::Stays));
+        assert_eq!(lane.receive(Reply::Ready), (Vec::new(), WorkerState::Stays));
     }
 }

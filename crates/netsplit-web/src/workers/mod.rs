@@ -27,7 +27,7 @@ use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use yew::Callback;
 
-use lane::{Fate, Lane};
+use lane::{Lane, WorkerState};
 use message::{JobRequest, Reply, RunRequest};
 use thread::{Setup, Thread};
 
@@ -156,9 +156,9 @@ impl Shared {
         connection.start_timeout = None;
         let (reports, fate) = slot.lane.receive(reply);
         slot.connection = match fate {
-            Fate::Stays => return reports,
-            Fate::Replaced => Thread::new(&self.setup).map(|thread| self.connect(&slot.lane, thread)),
-            Fate::Gone => None,
+            WorkerState::Stays => return reports,
+            WorkerState::Replaced => Thread::new(&self.setup).map(|thread| self.connect(&slot.lane, thread)),
+            WorkerState::Gone => None,
         };
         if slot.connection.is_some() { reports } else { vec![Report::Gone(slot.lane.worker())] }
     }

@@ -209,7 +209,7 @@ fn who_is_not_in_the_other_run_is_crashed_where_he_is() {
     ask(&mut model, Msg::Compare(CompareWith::Scenario("raft/four-nodes-two-and-two")));
     ask(&mut model, crash(4));
     assert!(notice(&model).ends_with("n5 is not in this run."), "{}", notice(&model));
-    assert_eq!(model.sides().side(Side::First).run().script().len(), 1);
+    assert_eq!(model.sides().side(Side::First).run().fault_schedule().len(), 1);
 }
 
 #[test]
@@ -222,7 +222,7 @@ fn the_script_of_both_is_edited_line_by_line() {
     assert_eq!(lines(&model), [2, 1]);
     // The second entry in this run is the first entry in the other.
     ask(&mut model, Msg::Edit(ScriptEdit::Mute(1, true)));
-    assert_eq!(BOTH.map(|side| model.sides().side(side).run().script().len()), [1, 0]);
+    assert_eq!(BOTH.map(|side| model.sides().side(side).run().fault_schedule().len()), [1, 0]);
     ask(&mut model, Msg::Edit(ScriptEdit::Delete(0)));
     assert_eq!(lines(&model), [1, 1]);
     assert!(notice(&model).ends_with("its fault schedule has no such line."), "{}", notice(&model));

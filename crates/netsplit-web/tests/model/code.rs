@@ -40,7 +40,7 @@ fn another_text_runs_with_the_same_seed_and_faults_up_to_the_same_moment() {
     let changed = original.replace("other > me", "other < me").replace("from < me", "from > me");
     model.update(Msg::Code(changed.clone()));
     assert_eq!((leader(&model), model.session().run().now()), ("1".to_owned(), before));
-    assert_eq!(model.session().run().script().len(), 3);
+    assert_eq!(model.session().run().fault_schedule().len(), 3);
     assert_eq!(text(&model), changed);
     let link = model.fragment(&model.sides().position());
     let reopened = cold_start(&link, Options::default(), false);

@@ -21,7 +21,7 @@ fn reader(options: &str, fragment: &str) -> Author {
 fn has_answers(reader: &Author) -> bool {
     reader.sequence().notes().iter().any(|note| !note.sentences.is_empty() || note.sign != ' ')
         || reader.0.shows_sequence_text()
-        || !reader.0.session().run().script().is_empty()
+        || !reader.0.session().run().fault_schedule().is_empty()
         || kinds(&reader.0) != [Kind::Question]
 }
 

@@ -3,7 +3,7 @@
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::sequence::examples::EXAMPLES;
 use netsplit_scenarios::sequence::offers::OfferKind;
-use netsplit_scenarios::sequence::{self, Verdict};
+use netsplit_scenarios::sequence::{self, LineStatus};
 use netsplit_sim::id::{Link, NodeId};
 use netsplit_sim::intervention::Intervention;
 use netsplit_view::geometry::Point;
@@ -87,7 +87,11 @@ impl Author {
             "{}",
             sequence.text()
         );
-        assert!(offer.kind != OfferKind::Late || line.verdict != Verdict::NotPlayed, "{}", sequence.text());
+        assert!(
+            offer.kind != OfferKind::Late || line.verdict != LineStatus::NotPlayed,
+            "{}",
+            sequence.text()
+        );
     }
 
     fn change_wall(&mut self, which: Index, sides: Index) {
@@ -139,7 +143,7 @@ impl Author {
         assert_eq!(other.sequence().note(sequence.step()), sequence.note(sequence.step()), "{text}");
         if let Ok(played) = sequence::play(text)
             && let Some(line) = played.lines.iter().rfind(|line| line.number <= sequence.cursor())
-            && line.verdict != Verdict::NotReached
+            && line.verdict != LineStatus::NotReached
             && !line.text.starts_with("impossible")
         {
             let mut expected = open(&played.record).unwrap();

@@ -266,7 +266,7 @@ fn a_wall_keeps_its_sketch_through_link_and_undo() {
     seek(&mut model, 200);
     assert!(model.session().sketches().is_empty(), "before it was raised it is not there");
     model.update(Msg::Undo);
-    assert!(model.session().run().script().is_empty());
+    assert!(model.session().run().fault_schedule().is_empty());
 }
 
 #[test]
@@ -351,7 +351,7 @@ fn reset_brings_back_the_run_as_it_was_opened_and_can_be_undone() {
     model.update(crash(0));
     let changed = link(&model);
     model.update(Msg::Reset);
-    assert!(model.session().run().script().is_empty());
+    assert!(model.session().run().fault_schedule().is_empty());
     assert_eq!(now(&model).0 / 1_000, model.session().scenario().opens.0 / 1_000);
     model.update(Msg::Undo);
     assert_eq!(link(&model), changed);

@@ -91,7 +91,7 @@ fn intervening_where_the_future_is_known_keeps_both_futures() {
     assert_ne!(other, original);
 
     ask(&mut model, Msg::ShowBranch(BranchId(0)));
-    assert_eq!((digest(&model), model.session().run().script().len()), (original, 0));
+    assert_eq!((digest(&model), model.session().run().fault_schedule().len()), (original, 0));
     ask(&mut model, Msg::ShowBranch(BranchId(1)));
     assert_eq!(digest(&model), other, "the same branch at the same time is the same");
 }
@@ -115,9 +115,9 @@ fn a_scripted_future_is_kept_as_well() {
     seek(&mut model, 500);
     ask(&mut model, crash(1));
     assert_eq!(names(&model), ["Original", "n2 crashes"]);
-    assert_eq!(model.session().run().script().len(), 1, "it was scripted for another future");
+    assert_eq!(model.session().run().fault_schedule().len(), 1, "it was scripted for another future");
     ask(&mut model, Msg::ShowBranch(BranchId(0)));
-    assert_eq!(model.session().run().script()[0].what, crashed(0));
+    assert_eq!(model.session().run().fault_schedule()[0].what, crashed(0));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use netsplit_explore::markdown::escaped;
-use netsplit_explore::review::{Impact, Report, Review, Verdict};
+use netsplit_explore::review::{Impact, Recommendation, Report, Review};
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::link::{self, Position};
 use netsplit_scenarios::measure::Recovery;
@@ -16,7 +16,7 @@ use crate::requirement::Checked;
 pub(super) struct Output<'a> {
     pub(super) review: &'a Review,
     pub(super) report: &'a Report,
-    pub(super) size: Option<&'a Verdict>,
+    pub(super) size: Option<&'a Recommendation>,
     pub(super) page: &'a str,
 }
 
@@ -68,7 +68,7 @@ impl Output<'_> {
     /// `checked` has each requirement with its verdict.
     pub(super) fn json(&self, checked: &[(&str, Checked)]) -> Value {
         let report = self.report;
-        let size = self.size.map(|Verdict { candidate, is_enough, .. }| {
+        let size = self.size.map(|Recommendation { candidate, is_enough, .. }| {
             let settings = Value::from_iter(candidate.settings.iter().cloned());
             json!({ "suffices": is_enough, "settings": settings, "link": self.link(&candidate.record) })
         });

@@ -22,7 +22,7 @@ pub fn retry_wait(scenario: &Scenario) -> Option<SimDuration> {
 pub fn settings_at(map: &Map, run: &dyn Run, name: &str) -> Option<Part> {
     let part = map.part(name)?;
     let change = |index: usize| {
-        let Intervention::Order(_, order) = &run.script().get(index)?.what else { return None };
+        let Intervention::Order(_, order) = &run.fault_schedule().get(index)?.what else { return None };
         let took_effect = run.outcome(index)?.refused.is_none();
         map.changes.get(usize::from(order.0)).filter(|change| took_effect && change.name == name)
     };

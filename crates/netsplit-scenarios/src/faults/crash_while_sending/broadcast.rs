@@ -53,7 +53,7 @@ impl Broadcast {
         // Only the kernel knows the rank of the cursor among the events of its instant.
         let mut crashed = run.fork();
         crashed.intervene(Intervention::Crash(self.sender, CrashKind::KeepWritten))?;
-        let Some(crash) = crashed.script()[..crashed.applied()].last() else { return Ok(Vec::new()) };
+        let Some(crash) = crashed.fault_schedule()[..crashed.applied()].last() else { return Ok(Vec::new()) };
         let unsent = self.in_flight.iter().filter(|id| missed.contains(&id.link.to));
         let drops = unsent.map(|id| Scheduled { what: Intervention::Drop(*id), ..*crash });
         Ok([crash.clone()].into_iter().chain(drops).map(Entry::from).collect())

@@ -90,10 +90,10 @@ impl Player<'_> {
         audience: &Audience,
     ) -> Attempt<Step> {
         let first = self.candidate_epoch(facts, server, self.epoch(server) + 1);
-        let begun = self.run.script().len();
+        let begun = self.run.fault_schedule().len();
         let mut lost = 0;
         loop {
-            let supplied = begun..self.run.script().len();
+            let supplied = begun..self.run.fault_schedule().len();
             let was_behind = !self.ahead_of(server, self.answerers(server, audience)).is_empty();
             let round = self.round(server);
             let since = self.candidacy(facts, server, audience)?;
@@ -124,7 +124,7 @@ impl Player<'_> {
     ) -> Attempt<Step> {
         let nobody = Audience { reached: Some(Nodes::new()), answering: None };
         let name = self.name(server);
-        let begun = self.run.script().len();
+        let begun = self.run.fault_schedule().len();
         for next in self.epoch(server) + 1..epoch {
             self.candidacy(facts, server, &nobody)?;
             // A single server wins with its own vote.
@@ -141,7 +141,7 @@ impl Player<'_> {
             }
             let before = self.candidate_epoch(facts, server, epoch - 1);
             let sentence = say!("{name} first stands unheard until it reaches {before}.", name, before);
-            self.tell_supplied(begun..self.run.script().len(), sentence);
+            self.tell_supplied(begun..self.run.fault_schedule().len(), sentence);
         }
         // A refusal from a later term would end the candidacy, though the other votes may suffice.
         let answers = |id: &NodeId| audience.is_answered_by(*id) && !self.is_beyond(*id, epoch, server);

@@ -7,12 +7,12 @@ use netsplit_sim::run::Status;
 use netsplit_words::say;
 
 use super::{Attempt, Failure, Player, not_played};
-use crate::sequence::Verdict;
+use crate::sequence::LineStatus;
 use crate::sequence::line::{Nodes, Written};
 
 /// The result of an expectation, given a sentence that says what is so.
 pub(super) fn met(holds: bool, found: String) -> Attempt {
-    if holds { Ok(()) } else { Err(Failure(Verdict::NotMet, found)) }
+    if holds { Ok(()) } else { Err(Failure(LineStatus::NotMet, found)) }
 }
 
 impl Player<'_> {

@@ -7,7 +7,7 @@ use netsplit_words::say;
 
 use super::tally::Tally;
 use super::{Attempt, Failure, Player, impossible, not_played};
-use crate::sequence::Verdict;
+use crate::sequence::LineStatus;
 use crate::sequence::line::{Audience, Nodes};
 
 impl Player<'_> {
@@ -88,7 +88,7 @@ impl Player<'_> {
         let failure = match attempt {
             Ok(()) if self.leads(server) => return Ok(say!("{name} leads, and would win again.", name)),
             Ok(()) => return Ok(say!("{name} would win, with the votes of {voters}.", name, voters)),
-            Err(Failure(Verdict::Impossible, reason)) => reason,
+            Err(Failure(LineStatus::Impossible, reason)) => reason,
             Err(failure) => return Err(failure),
         };
         let Some(tally) = tally else { return Ok(failure) };
@@ -169,7 +169,7 @@ impl Player<'_> {
     ) -> Attempt {
         let of_epoch = epoch.map_or(Ok(()), |epoch| self.check_epoch(facts, server, epoch, audience));
         // A voter that is out of reach decides a line that would otherwise only be not played.
-        if !matches!(of_epoch, Err(Failure(Verdict::Impossible, _))) {
+        if !matches!(of_epoch, Err(Failure(LineStatus::Impossible, _))) {
             self.prepare(facts, server, audience)?;
         }
         of_epoch?;

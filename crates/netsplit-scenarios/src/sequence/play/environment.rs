@@ -121,7 +121,7 @@ impl Player<'_> {
             self.warnings.push(warning.to_owned());
             return Ok(());
         }
-        let shifts = self.run.script().iter().filter_map(|entry| match entry.what {
+        let shifts = self.run.fault_schedule().iter().filter_map(|entry| match entry.what {
             Intervention::ClockOffset(id, shift) if id == node => Some(shift),
             _ => None,
         });

@@ -8,7 +8,7 @@ use super::{Attempt, Player, impossible, not_played};
 use crate::registry::log_tables::{self, Log, Loss, Move, Place, Reach};
 use crate::sequence::line::{Line, TypedLogs};
 use crate::sequence::read::read;
-use crate::sequence::{Verdict, moves};
+use crate::sequence::{LineStatus, moves};
 
 impl Player<'_> {
     pub(super) fn reach_logs(&mut self, typed: &TypedLogs) -> Attempt {
@@ -120,7 +120,7 @@ impl Player<'_> {
 
     /// Plays lines that should end with certain logs. If they do not, that shows nothing about the protocol.
     fn play_answer(&mut self, lines: &[Line], is_goal: impl Fn(&[Log]) -> bool) -> Attempt {
-        let holds = lines.iter().all(|line| self.play(line) == Verdict::Holds);
+        let holds = lines.iter().all(|line| self.play(line) == LineStatus::Holds);
         self.said.clear();
         self.gist = None;
         if !holds || !is_goal(&self.logs()) {

@@ -39,7 +39,7 @@ impl Player<'_> {
     }
 
     pub(super) fn intervene(&mut self, what: Intervention) -> Attempt {
-        if self.run.script().len() >= limits::INTERVENTIONS {
+        if self.run.fault_schedule().len() >= limits::INTERVENTIONS {
             return self.overrun(say!(
                 "A run has at most {most} faults and withheld messages; use fewer servers or lines.",
                 most = limits::INTERVENTIONS

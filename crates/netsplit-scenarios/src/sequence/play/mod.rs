@@ -45,7 +45,7 @@ use netsplit_words::say;
 use super::forms::Kind;
 use super::line::{Action, Line, Plan};
 use super::record::{HOP, PAUSE, Recording};
-use super::{LineResult, Mistake, Played, Supplied, Verdict};
+use super::{LineResult, LineStatus, Mistake, Played, Supplied};
 use crate::document::error::OpenError;
 use crate::document::limits;
 use crate::open::open_read;
@@ -53,23 +53,23 @@ use past::Past;
 use tally::Tally;
 
 /// Why a line does not hold.
-pub(super) struct Failure(Verdict, String);
+pub(super) struct Failure(LineStatus, String);
 
 /// If the simulator cannot go on, that says nothing about the protocol.
 impl<E: std::error::Error> From<E> for Failure {
     fn from(error: E) -> Self {
-        Self(Verdict::NotPlayed, say!("The simulator has stopped: {error}.", error))
+        Self(LineStatus::NotPlayed, say!("The simulator has stopped: {error}.", error))
     }
 }
 
 pub(super) type Attempt<T = ()> = Result<T, Failure>;
 
 fn impossible<T>(reason: String) -> Attempt<T> {
-    Err(Failure(Verdict::Impossible, reason))
+    Err(Failure(LineStatus::Impossible, reason))
 }
 
 fn not_played<T>(reason: String) -> Attempt<T> {
-    Err(Failure(Verdict::NotPlayed, reason))
+    Err(Failure(LineStatus::NotPlayed, reason))
 }
 
 pub(super) struct Player<'a> {
@@ -129,7 +129,7 @@ fn play_lines(plan: &Plan) -> Result<Played, OpenError> {
         let has_ended = lines.last().is_some_and(|last| last.verdict.ends_playing());
         let verdict = match start.take() {
             Some(failure) => player.fail(failure),
-            None if has_ended => Verdict::NotReached,
+            None if has_ended => LineStatus::NotReached,
             None => player.play(line),
         };
         undone = player.is_overrun.then_some(before);
@@ -189,7 +189,7 @@ impl<'a> Player<'a> {
         }
     }
 
-    fn play(&mut self, line: &Line) -> Verdict {
+    fn play(&mut self, line: &Line) -> LineStatus {
         match self.check_work().and_then(|()| self.pass_time(self.run.now() + PAUSE)) {
             Ok(()) if line.is_denied => self.deny(line),
             Ok(()) => self.attempt(line),
@@ -197,24 +197,24 @@ impl<'a> Player<'a> {
         }
     }
 
-    fn attempt(&mut self, line: &Line) -> Verdict {
+    fn attempt(&mut self, line: &Line) -> LineStatus {
         let before = self.snapshot();
         self.candidate = None;
         let held = self.held_values();
         let acted = self.act(line);
         self.remember_overwrites(&held, before.step);
         let verdict =
-            self.check_script().and(acted).map_or_else(|failure| self.fail(failure), |()| Verdict::Holds);
+            self.check_script().and(acted).map_or_else(|failure| self.fail(failure), |()| LineStatus::Holds);
         if !self.is_overrun && !matches!(line.action, Action::Logs(_)) {
             self.tell_news(&before, self.candidate);
         }
-        if verdict != Verdict::Holds {
+        if verdict != LineStatus::Holds {
             self.gist = self.said.first().cloned();
         }
         verdict
     }
 
-    fn fail(&mut self, Failure(verdict, reason): Failure) -> Verdict {
+    fn fail(&mut self, Failure(verdict, reason): Failure) -> LineStatus {
         self.gist = Some(reason.clone());
         self.said.retain(|sentence| *sentence != reason);
         self.said.insert(0, reason);
@@ -222,7 +222,7 @@ impl<'a> Player<'a> {
     }
 
     /// `impossible:` tries its line on a fork.
-    fn deny(&mut self, line: &Line) -> Verdict {
+    fn deny(&mut self, line: &Line) -> LineStatus {
         let mut fork = self.fork();
         let verdict = fork.attempt(line);
         self.said = fork.said;
@@ -230,11 +230,11 @@ impl<'a> Player<'a> {
         self.gist = fork.gist;
         self.say(say!("This was only an attempt, and changes nothing.").to_owned());
         let reason = match verdict {
-            Verdict::Impossible => return Verdict::Holds,
-            Verdict::Holds => possible(),
+            LineStatus::Impossible => return LineStatus::Holds,
+            LineStatus::Holds => possible(),
             _ => say!("It could not be played, which does not show that it is impossible."),
         };
-        self.fail(Failure(Verdict::NotMet, reason.to_owned()))
+        self.fail(Failure(LineStatus::NotMet, reason.to_owned()))
     }
 
     fn act(&mut self, line: &Line) -> Attempt {
@@ -247,7 +247,7 @@ impl<'a> Player<'a> {
 
     /// The facts for a line that needs a leader and a log.
     pub(super) fn consensus(&self) -> Attempt<ConsensusFacts> {
-        let lacks_leader = || Failure(Verdict::NotPlayed, say!("This system has no leader.").to_owned());
+        let lacks_leader = || Failure(LineStatus::NotPlayed, say!("This system has no leader.").to_owned());
         self.plan.facts.consensus.ok_or_else(lacks_leader)
     }
 
@@ -277,7 +277,7 @@ impl<'a> Player<'a> {
     fn end(&self) -> End {
         End {
             at: self.run.now() + PAUSE,
-            interventions: self.run.script().len(),
+            interventions: self.run.fault_schedule().len(),
             waits: self.past.waits.len(),
         }
     }
@@ -285,7 +285,7 @@ impl<'a> Player<'a> {
     /// The messages that no line has asked for were lost, which changes no event of the run.
     fn finish(self, lines: Vec<LineResult>, opens: SimTime, end: End) -> Played {
         let lost = BTreeSet::from_iter(self.past.withheld.iter().map(|sent| sent.id));
-        let mut schedule = self.run.script()[..end.interventions].to_vec();
+        let mut schedule = self.run.fault_schedule()[..end.interventions].to_vec();
         for entry in &mut schedule {
             if let Some(id) = entry.what.message().filter(|id| lost.contains(id)) {
                 entry.what = Intervention::Drop(id);

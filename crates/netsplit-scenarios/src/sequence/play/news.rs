@@ -231,7 +231,8 @@ impl Player<'_> {
 
     /// Says why no replica has a write that was just acknowledged.
     pub(super) fn tell_later_timestamp(&mut self, write: &Operation) {
-        if !self.run.script().iter().any(|entry| matches!(entry.what, Intervention::ClockOffset(..))) {
+        if !self.run.fault_schedule().iter().any(|entry| matches!(entry.what, Intervention::ClockOffset(..)))
+        {
             return;
         }
         let held = self.run.replicas().remove(&write.key).unwrap_or_default();

@@ -12,7 +12,7 @@ use super::claims::met;
 use super::messages::Filter;
 use super::{Attempt, Failure, Player, impossible, not_played};
 use crate::registry::sequence_scripts::error_in;
-use crate::sequence::Verdict;
+use crate::sequence::LineStatus;
 use crate::sequence::line::{Arguments, Audience, Nodes, Wanted};
 use crate::sequence::record::HOP;
 
@@ -21,7 +21,7 @@ impl Player<'_> {
         self.run
             .checks()
             .script()
-            .ok_or_else(|| Failure(Verdict::NotPlayed, say!("This system is no script.").to_owned()))
+            .ok_or_else(|| Failure(LineStatus::NotPlayed, say!("This system is no script.").to_owned()))
     }
 
     /// Lets the messages of `start()` arrive.

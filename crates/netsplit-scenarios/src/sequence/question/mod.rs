@@ -23,7 +23,7 @@ use super::read::words::Words;
 use super::transcript::Transcript;
 use super::transcript::history::TypedHistory;
 use super::transcript::messages::{Cut, Execution};
-use super::{Draft, LineResult, Mistake, Verdict};
+use super::{Draft, LineResult, LineStatus, Mistake};
 use crate::registry::{sequence_scripts, textbooks};
 pub use task::{has_task, is_task};
 pub(super) use text::text;
@@ -69,7 +69,7 @@ pub(super) fn result(result: &LineResult, shows_outcome: bool) -> LineResult {
             supplied.sentence.retain(|_| shows_outcome);
             supplied
         }),
-        verdict: Verdict::Holds,
+        verdict: LineStatus::Holds,
         sentences: Vec::new(),
         gist: None,
         warnings: Vec::new(),

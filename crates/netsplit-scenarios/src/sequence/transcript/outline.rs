@@ -10,7 +10,7 @@ use crate::sequence::forms::Kind;
 use crate::sequence::line::{Action, Line};
 use crate::sequence::read::show;
 use crate::sequence::read::words::{Read, Words};
-use crate::sequence::{LineResult, Mistake, Picture, Show, Verdict};
+use crate::sequence::{LineResult, LineStatus, Mistake, Picture, Show};
 
 #[derive(Default)]
 pub(in crate::sequence) struct Outline {
@@ -103,7 +103,7 @@ impl Outline {
             number,
             text: text.to_owned(),
             caption: None,
-            verdict: Verdict::Holds,
+            verdict: LineStatus::Holds,
             sentences: Vec::new(),
             gist: None,
             warnings: Vec::new(),

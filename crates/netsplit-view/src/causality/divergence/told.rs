@@ -17,15 +17,18 @@ use crate::text::sentence::{self, wall_stood};
 /// The first fault schedule entry that only one run has. Irrelevant entries, such as those after the compared
 /// range, are ignored.
 pub(super) fn done(one: Named<'_>, other: Named<'_>, until: SimTime) -> Option<Difference> {
-    let (here, there) = (one.run.script(), other.run.script());
+    let (here, there) = (one.run.fault_schedule(), other.run.fault_schedule());
     let shared = here.iter().zip(there).take_while(|(mine, theirs)| mine == theirs).count();
     let line = |script: &[Scheduled]| script.get(shared).filter(|line| line.at <= until).map(|line| line.at);
     let at = [line(here), line(there)].into_iter().flatten().min()?;
     let of = |named: Named<'_>| -> Option<(Option<Moment>, String)> {
-        let scheduled = named.run.script().get(shared).filter(|line| line.at == at)?;
+        let scheduled = named.run.fault_schedule().get(shared).filter(|line| line.at == at)?;
         let moment = named.run.outcome(shared).map(|applied| applied.moment);
-        let told =
-            intervention_text::told(&scheduled.what, named.run, wall_stood(named.run.script(), shared));
+        let told = intervention_text::told(
+            &scheduled.what,
+            named.run,
+            wall_stood(named.run.fault_schedule(), shared),
+        );
         Some((moment, say!("{told} Only in “{name}”.", told, name = named.name)))
     };
     let (mine, theirs) = (of(one), of(other));

@@ -34,7 +34,7 @@ pub struct Fault {
 
 impl Fault {
     pub(super) fn of(period: &FaultPeriod, run: &dyn Run, regions: &Regions) -> Self {
-        let what = &run.script()[period.entry].what;
+        let what = &run.fault_schedule()[period.entry].what;
         let rule = run.rule_of(period.entry).and_then(|rule| run.extension().faults.get(rule));
         let clauses = match rule {
             Some(rule) => victims(&rule.target, what, run, regions).map(|who| struck(what, &who)),

@@ -56,7 +56,7 @@ fn relevant(run: &dyn Run, step: Step) -> Vec<Fault<'_>> {
 }
 
 fn applied_before(run: &dyn Run, step: Step) -> Vec<Fault<'_>> {
-    let lines = run.script().iter().enumerate();
+    let lines = run.fault_schedule().iter().enumerate();
     let faults = lines.filter_map(|(index, line)| {
         let applied = run.outcome(index)?;
         let is_fault_or_order = line.what.is_fault() || line.what.is_order();
@@ -75,7 +75,7 @@ fn is_violation(run: &dyn Run, step: Step) -> bool {
 fn could_influence(run: &dyn Run, fault: &Fault<'_>, cone: &Cone) -> bool {
     let reaches = |id: NodeId| cone.reach(id).0.is_some_and(|latest| latest >= fault.moment.step);
     let reaches_any = |links: &BTreeSet<Link>| links.iter().any(|link| reaches(link.to));
-    let earlier_cuts = |wall: WallId| last_cuts(&run.script()[..fault.index], wall);
+    let earlier_cuts = |wall: WallId| last_cuts(&run.fault_schedule()[..fault.index], wall);
     match fault.what {
         Intervention::Crash(id, _) | Intervention::Pause(id) => {
             reaches(*id) || run.status_at(*id, cone.of).1 == fault.moment
@@ -98,7 +98,7 @@ fn last_cuts(schedule: &[Scheduled], wall: WallId) -> Option<&BTreeSet<Link>> {
 }
 
 fn described(run: &dyn Run, fault: &Fault<'_>, effect: Step) -> Sentence {
-    let what = intervention_text::told(fault.what, run, wall_stood(run.script(), fault.index));
+    let what = intervention_text::told(fault.what, run, wall_stood(run.fault_schedule(), fault.index));
     let told = sentence!("At {at}: {what}", at = fault.moment, what);
     match fault.what {
         // A server that came back may have forgotten what it told the others.

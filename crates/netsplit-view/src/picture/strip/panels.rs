@@ -2,7 +2,7 @@
 //! or has an anomaly always gets one, and so does a change after the last caption.
 
 use netsplit_scenarios::open::open_read;
-use netsplit_scenarios::sequence::{Draft, LineResult, Verdict};
+use netsplit_scenarios::sequence::{Draft, LineResult, LineStatus};
 use netsplit_sim::describe::notation;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
@@ -77,7 +77,7 @@ impl<'a> Replay<'a> {
         for (step, line) in (1..).zip(self.draft.steps()) {
             let changes_walls = self.advance(line)?;
             let is_wanted = line.caption.is_some()
-                || line.verdict != Verdict::Holds
+                || line.verdict != LineStatus::Holds
                 || self.anomalies.iter().any(|anomaly| anomaly.step == step);
             if is_wanted || step > captioned && (changes_walls || self.has_news(step, line)?) {
                 let caption = self.caption(step, line, &letters(panels.len()));

@@ -16,7 +16,7 @@ pub(in crate::stage) fn is_stale(run: &dyn Run, read: &OpRow) -> bool {
 
 /// The latest stale read that the fault schedule has asked for, and the write that it has missed.
 pub(crate) fn latest_by_hand(run: &dyn Run) -> Option<(&OpRow, &OpRow)> {
-    run.script()[..run.applied()].iter().rev().find_map(|entry| {
+    run.fault_schedule()[..run.applied()].iter().rev().find_map(|entry| {
         let Intervention::Request { client, operation, .. } = entry.what else { return None };
         let since = &run.history()[run.history().partition_point(|row| row.invoked.time < entry.at)..];
         let read =
@@ -27,8 +27,10 @@ pub(crate) fn latest_by_hand(run: &dyn Run) -> Option<(&OpRow, &OpRow)> {
 
 /// A client's first stale read since the latest wall was raised, as long as a wall stands.
 pub(crate) fn first_behind_wall(run: &dyn Run, client: NodeId) -> Option<&OpRow> {
-    let raised =
-        run.script()[..run.applied()].iter().rfind(|it| matches!(it.what, Intervention::SetWall(..)))?.at;
+    let raised = run.fault_schedule()[..run.applied()]
+        .iter()
+        .rfind(|it| matches!(it.what, Intervention::SetWall(..)))?
+        .at;
     run.walls().first()?;
     let since = &run.history()[run.history().partition_point(|row| row.invoked.time < raised)..];
     since.iter().take(LOOKED_AHEAD).find(|row| row.client == client && is_stale(run, row))

@@ -24,7 +24,7 @@ mod picking;
 pub(crate) fn weaknesses(run: &dyn Run) -> Vec<String> {
     let Some(graph) = run.map().map(MapRun::graph) else { return Vec::new() };
     let has_failed = |id: &NodeId| {
-        run.script()[..run.applied()].iter().any(|entry| match &entry.what {
+        run.fault_schedule()[..run.applied()].iter().any(|entry| match &entry.what {
             Intervention::Crash(other, _) | Intervention::Pause(other) => other == id,
             Intervention::SetWall(_, cuts) => cuts.iter().all(|link| link.from == *id || link.to == *id),
             _ => false,

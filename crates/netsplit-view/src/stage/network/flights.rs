@@ -84,7 +84,7 @@ impl Flights {
     /// Prepares to draw the run in its current state.
     pub fn new(run: &dyn Run, scene: &Scene) -> Self {
         let mut flights = Self::default();
-        for scheduled in run.script().iter().take(run.applied()) {
+        for scheduled in run.fault_schedule().iter().take(run.applied()) {
             match &scheduled.what {
                 Intervention::SetWall(id, cuts) => {
                     flights.release(*id);

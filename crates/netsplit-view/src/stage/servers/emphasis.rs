@@ -18,7 +18,7 @@ const MOST_MESHED: u16 = 6;
 
 /// Whether this is a lab with logs in which the visitor has done nothing yet. Its stage then shows fewer details.
 pub(crate) fn is_calm(run: &dyn Run) -> bool {
-    run.extension().pacing.is_some() && run.script().is_empty() && run.facts().log().is_some()
+    run.extension().pacing.is_some() && run.fault_schedule().is_empty() && run.facts().log().is_some()
 }
 
 /// The class of a link between servers that has carried a vote, a refusal, or nothing so far. A fault matters more.

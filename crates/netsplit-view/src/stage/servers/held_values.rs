@@ -112,7 +112,8 @@ fn coloured_writes(run: &dyn Run) -> Vec<ColouredWrite<'_>> {
     let rows = &run.history()[(run.history().len() / BLOCK).saturating_sub(1) * BLOCK..];
     let is_wall_or_crash =
         |what: &Intervention| matches!(what, Intervention::SetWall(..) | Intervention::Crash(..));
-    let mut faults = run.script()[..run.applied()].iter().filter(|it| is_wall_or_crash(&it.what)).peekable();
+    let mut faults =
+        run.fault_schedule()[..run.applied()].iter().filter(|it| is_wall_or_crash(&it.what)).peekable();
     let (mut writes, mut before_fault) = (Vec::<ColouredWrite<'_>>::new(), 0);
     for row in rows.iter().filter(|row| row.operation.function == Function::Write) {
         while faults.next_if(|fault| fault.at < row.invoked.time).is_some() {

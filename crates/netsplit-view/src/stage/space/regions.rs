@@ -30,7 +30,7 @@ const CLIENTS: f64 = 850.0;
 
 /// The regions of a run, if it has any.
 pub fn of(run: &dyn Run) -> Option<&Regions> {
-    run.script().iter().rev().find_map(|line| match line.initial_condition() {
+    run.fault_schedule().iter().rev().find_map(|line| match line.initial_condition() {
         Some(Condition::Regions(regions)) => Some(regions),
         _ => None,
     })

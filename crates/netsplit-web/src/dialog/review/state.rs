@@ -1,7 +1,7 @@
 //! A review and its runs. It outlives the dialog, so that a look at one row's run does not cost the results.
 
 use netsplit_explore::batch::BadRun;
-use netsplit_explore::review::{Report, Review, Verdict};
+use netsplit_explore::review::{Recommendation, Report, Review};
 use netsplit_explore::study::values;
 use netsplit_scenarios::measure::Unit;
 use netsplit_sim::extension::Rate;
@@ -17,7 +17,7 @@ const SEEDS_A_STEP: usize = 3;
 pub(super) struct Reviewed {
     pub(super) review: Review,
     pub(super) rounds: Rounds<Result<Report, BadRun>>,
-    pub(super) sizing: Option<Result<Rounds<Verdict>, String>>,
+    pub(super) sizing: Option<Result<Rounds<Recommendation>, String>>,
 }
 
 impl Reviewed {
@@ -74,7 +74,7 @@ impl Reviewed {
     }
 
     /// The size that the runs so far have found.
-    pub(super) fn size(&self) -> Option<&Verdict> {
+    pub(super) fn size(&self) -> Option<&Recommendation> {
         self.sizing.as_ref()?.as_ref().ok()?.result()
     }
 }

@@ -7,7 +7,7 @@ use super::{Effects, Model};
 use crate::state::layout::{Content, FullScreen, Layout, Part, Task, Viewport};
 use crate::state::msg::{Choices, Frame, Msg, Panel, Popover, Tool};
 use crate::state::options::panels::Panels;
-use crate::state::panel::Area;
+use crate::state::panel::Dock;
 use crate::state::stage_contract::Side;
 
 impl Model {
@@ -61,7 +61,7 @@ impl Model {
             has_summary: task == Task::Sequence || ui.summary.is_some() || self.was_story(),
             hides_verdicts: self.lesson.is_some() && self.keeps_verdict(),
             has_tabs: panels.tabs().any(|panel| Some(panel) != task.panel()),
-            has_drawer: panels.tabs().any(|panel| panel.area() == Area::Drawer),
+            has_drawer: panels.tabs().any(|panel| panel.area() == Dock::Drawer),
             is_drawer_open: open(ui.drawer).is_some(),
             drawer_height: ui.choices.height,
             side: open(ui.side),

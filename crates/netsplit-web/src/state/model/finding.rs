@@ -7,7 +7,7 @@ use netsplit_words::say;
 
 use super::{Effects, Model};
 use crate::state::msg::Panel;
-use crate::state::options::{Controls, Lock, Panels, Verdict};
+use crate::state::options::{Controls, Lock, Panels, VerdictTiming};
 use crate::state::session::{FoundRun, Place};
 
 impl Model {
@@ -15,7 +15,8 @@ impl Model {
     pub(crate) fn allows_search(&self) -> bool {
         let is_free =
             [Lock::Faults, Lock::Script, Lock::Seed].iter().all(|lock| self.closed(*lock).is_none());
-        let awaits_prediction = self.options.verdict == Verdict::AfterPrediction && self.keeps_verdict();
+        let awaits_prediction =
+            self.options.verdict == VerdictTiming::AfterPrediction && self.keeps_verdict();
         is_free && self.options.controls == Controls::Full && !awaits_prediction
     }
 

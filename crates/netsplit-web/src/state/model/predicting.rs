@@ -3,7 +3,7 @@
 use netsplit_words::say;
 
 use super::{Effects, Model};
-use crate::state::options::Verdict;
+use crate::state::options::VerdictTiming;
 
 /// A prediction about the rules that must hold in this run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,9 +20,9 @@ impl Model {
         // A lesson asks its own questions, and a verdict would give their answers away.
         if self.lesson().is_some() {
             return self.predicts()
-                && (self.shows_lesson_run() || self.options.verdict == Verdict::AfterPrediction);
+                && (self.shows_lesson_run() || self.options.verdict == VerdictTiming::AfterPrediction);
         }
-        self.options.verdict == Verdict::AfterPrediction && self.ui.predicted.is_none()
+        self.options.verdict == VerdictTiming::AfterPrediction && self.ui.predicted.is_none()
     }
 
     pub(super) fn predict(&mut self, prediction: Prediction) -> Effects {

@@ -66,7 +66,8 @@ impl Model {
             self.revision += 1;
         }
         let Some(line) = self.ran_lines.line else { return false };
-        let searched = (self.runs, self.sides.active.branch().id, run.known().step, run.script().len());
+        let searched =
+            (self.runs, self.sides.active.branch().id, run.known().step, run.fault_schedule().len());
         let is_same = |(of, search): &(SearchedRun, LineSearch)| *of == searched && search.line() == line;
         if !self.ran_lines.search.as_ref().is_some_and(is_same) {
             self.ran_lines.search = Some((searched, LineSearch::new(run, line)));

@@ -10,7 +10,7 @@ use super::{Effects, Model, NoticeTone, Ui};
 use crate::parts::{ANALYSIS, CONTROLS, DIALOGS, GOALS, LESSONS, MAP_EDITOR, SEQUENCES};
 use crate::state::msg::Origin;
 use crate::state::msg::{Dialog, Msg, Panel, Popover, Selection};
-use crate::state::panel::Area;
+use crate::state::panel::Dock;
 use crate::state::playback::{Drive, Ticked};
 use crate::state::session::{Place, end_of_micro};
 use crate::state::stage_contract::Side;
@@ -348,8 +348,8 @@ impl Ui {
     pub(super) fn place_of(&mut self, panel: Panel) -> &mut Option<Panel> {
         match panel.area() {
             _ if self.has_sheet() => &mut self.sheet,
-            Area::Drawer => &mut self.drawer,
-            Area::Side => &mut self.side,
+            Dock::Drawer => &mut self.drawer,
+            Dock::Side => &mut self.side,
         }
     }
 

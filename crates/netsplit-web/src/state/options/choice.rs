@@ -54,7 +54,7 @@ pub enum Controls {
 
 /// When claims about the run are shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Verdict {
+pub enum VerdictTiming {
     /// Always.
     #[default]
     Show,
@@ -99,7 +99,7 @@ impl Named for Controls {
     const ALLOWED: &'static str = word!("full, basic or none");
 }
 
-impl Named for Verdict {
+impl Named for VerdictTiming {
     const NAMES: &'static [(&'static str, Self)] =
         &[("show", Self::Show), ("after-prediction", Self::AfterPrediction)];
     const ALLOWED: &'static str = word!("show or after-prediction");

@@ -28,7 +28,7 @@ use netsplit_words::{Pseudo, say, told, word};
 
 use super::decimal;
 use choice::Named;
-pub use choice::{Controls, Lang, Motion, Theme, Verdict};
+pub use choice::{Controls, Lang, Motion, Theme, VerdictTiming};
 pub use locks::{Lock, Locks};
 pub use panels::Panels;
 
@@ -56,7 +56,7 @@ pub struct Options {
     /// Whether animation is allowed.
     pub motion: Motion,
     /// When claims about the run are shown.
-    pub verdict: Verdict,
+    pub verdict: VerdictTiming,
     /// Whether an embedded page offers to open as a standalone page.
     pub allow_links: bool,
     /// The size of everything in percent, instead of the one that suits the window.
@@ -84,7 +84,7 @@ impl Default for Options {
             panels: None,
             locks: Locks::default(),
             motion: Motion::Auto,
-            verdict: Verdict::Show,
+            verdict: VerdictTiming::Show,
             allow_links: true,
             zoom: None,
             present: false,
@@ -222,7 +222,7 @@ mod tests {
         assert!(options.warnings.is_empty(), "{:?}", options.warnings);
         assert_eq!(options.shown_panels(), Panels::Only(vec![Panel::Events, Panel::Log]));
         assert!(options.locks.closes(Lock::Seed) && options.locks.of_param("R").is_some());
-        assert_eq!((options.controls, options.verdict), (Controls::Basic, Verdict::AfterPrediction));
+        assert_eq!((options.controls, options.verdict), (Controls::Basic, VerdictTiming::AfterPrediction));
         assert_eq!((options.allow_links, options.zoom, options.resize), (false, Some(150), true));
     }
 

@@ -2,7 +2,7 @@
 
 use netsplit_words::word;
 
-use crate::state::panel::{Area, Panel};
+use crate::state::panel::{Dock, Panel};
 
 /// The set of available panels.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -62,7 +62,7 @@ impl Panels {
     }
 
     /// Those of one area.
-    pub(crate) fn tabs_in(&self, area: Area) -> Vec<Panel> {
+    pub(crate) fn tabs_in(&self, area: Dock) -> Vec<Panel> {
         self.tabs().filter(|panel| panel.area() == area).collect()
     }
 

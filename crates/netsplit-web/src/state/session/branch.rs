@@ -248,7 +248,7 @@ impl Branch {
 
     /// The latest moment that has been viewed or is scheduled.
     pub fn horizon(&self) -> SimTime {
-        let scripted = self.run.script().last().map_or(SimTime::ZERO, |last| last.at);
+        let scripted = self.run.fault_schedule().last().map_or(SimTime::ZERO, |last| last.at);
         let rules = self.run.extension().faults.iter().map(|rule| rule.at);
         rules.fold(self.furthest.max(scripted), SimTime::max).min(self.run.until())
     }

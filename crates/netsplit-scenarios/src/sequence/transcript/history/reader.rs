@@ -12,7 +12,7 @@ use crate::sequence::help::Topic;
 use crate::sequence::read::completion::{Completions, complete};
 use crate::sequence::read::words::{self, Read, Words};
 use crate::sequence::transcript::outline::Outline;
-use crate::sequence::{Mistake, Show, Verdict};
+use crate::sequence::{LineStatus, Mistake, Show};
 
 /// An exam has about ten operations in three rows, and one `?`.
 const MOST_OPERATIONS: usize = 100;
@@ -254,7 +254,7 @@ impl TypedHistory {
             }
         };
         let result = outline.add(words.number, words.text, Kind::Expectation(Announces::Nothing))?;
-        result.verdict = if is_met { Verdict::Holds } else { Verdict::NotMet };
+        result.verdict = if is_met { LineStatus::Holds } else { LineStatus::NotMet };
         result.sentences.push(sentence);
         Ok(())
     }

@@ -6,7 +6,7 @@ use super::inquiry::{Claim, Inquiry};
 use super::orders::ORDERS;
 use super::{Cut, EventId, EventKind, Execution, Fate};
 use crate::sequence::transcript::outline::listed;
-use crate::sequence::{LineResult, Verdict};
+use crate::sequence::{LineResult, LineStatus};
 
 impl Execution {
     /// Writes the answer into a line's result.
@@ -19,7 +19,7 @@ impl Execution {
             Inquiry::Expect(claim, is_expected) => {
                 let (is_true, reason) = self.judge(claim, result.number);
                 if is_true != *is_expected {
-                    result.verdict = Verdict::NotMet;
+                    result.verdict = LineStatus::NotMet;
                 }
                 vec![reason]
             }

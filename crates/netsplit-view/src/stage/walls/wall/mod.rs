@@ -164,14 +164,14 @@ pub fn name(cuts: &BTreeSet<Link>, topology: Topology) -> String {
 
 /// Whether a fault rule has raised this wall.
 pub fn owns_wall(run: &dyn Run, id: WallId) -> bool {
-    run.script().iter().enumerate().any(|(index, entry)| {
+    run.fault_schedule().iter().enumerate().any(|(index, entry)| {
         matches!(entry.what, Intervention::SetWall(wall, _) if wall == id) && run.rule_of(index).is_some()
     })
 }
 
 /// An id for a new wall that no current or former wall of the run has used.
 pub fn next_id(run: &dyn Run, sketches: &Sketches) -> WallId {
-    let scripted = run.own_positions().filter_map(|index| match &run.script()[index].what {
+    let scripted = run.own_positions().filter_map(|index| match &run.fault_schedule()[index].what {
         Intervention::SetWall(id, _) | Intervention::RemoveWall(id) => Some(id.0),
         _ => None,
     });

@@ -8,7 +8,7 @@ use super::form::{Form, Shape, Size};
 use super::{Choice, lock_name};
 use crate::state::options::choice::Named;
 use crate::state::options::locks::LOCKS;
-use crate::state::options::{Controls, Theme, Verdict};
+use crate::state::options::{Controls, Theme, VerdictTiming};
 use crate::state::panel::Panel;
 
 /// All fields.
@@ -175,9 +175,9 @@ fn controls(controls: Controls) -> &'static str {
     }
 }
 
-fn verdict(verdict: Verdict) -> &'static str {
+fn verdict(verdict: VerdictTiming) -> &'static str {
     match verdict {
-        Verdict::Show => say!("shown"),
-        Verdict::AfterPrediction => say!("after a prediction"),
+        VerdictTiming::Show => say!("shown"),
+        VerdictTiming::AfterPrediction => say!("after a prediction"),
     }
 }

@@ -6,8 +6,8 @@ use crate::files::markup::escaped;
 use crate::state::msg::Panel;
 use crate::state::options::choice::Named;
 use crate::state::options::locks::LOCKS;
-use crate::state::options::{Controls, Theme, Verdict, parse_speed};
-use crate::state::panel::Area;
+use crate::state::options::{Controls, Theme, VerdictTiming, parse_speed};
+use crate::state::panel::Dock;
 
 /// The chosen options. The page's defaults are omitted from the URL.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -21,7 +21,7 @@ pub(in crate::dialog::share) struct Form {
     /// The controls to show.
     pub controls: Controls,
     /// When claims appear.
-    pub verdict: Verdict,
+    pub verdict: VerdictTiming,
     /// Whether playback starts automatically.
     pub play: bool,
     /// The playback speed; empty for the scenario's own.
@@ -103,7 +103,7 @@ impl Size {
 
     /// Returns whether a panel goes below the stage rather than beside it. In narrow iframes, all panels do.
     fn has_below(self, panel: Panel) -> bool {
-        self != Self::Large || panel.area() == Area::Drawer
+        self != Self::Large || panel.area() == Dock::Drawer
     }
 }
 
@@ -142,7 +142,7 @@ impl Form {
         put("panels", !self.panels.is_empty(), panels.collect::<Vec<_>>().join(","));
         let locks = self.locks();
         put("lock", !locks.is_empty(), locks);
-        put("verdict", self.verdict != Verdict::Show, self.verdict.name().to_owned());
+        put("verdict", self.verdict != VerdictTiming::Show, self.verdict.name().to_owned());
         put("allowLinks", self.alone, "0".to_owned());
         put("resize", self.tells_height && self.shape == Shape::Frame, "1".to_owned());
         options
@@ -261,7 +261,7 @@ mod tests {
     fn the_page_reads_every_choice_as_it_was_meant() {
         let mut form = form();
         (form.theme, form.controls, form.verdict) =
-            (Theme::Contrast, Controls::Basic, Verdict::AfterPrediction);
+            (Theme::Contrast, Controls::Basic, VerdictTiming::AfterPrediction);
         (form.play, form.alone, form.here) = (true, true, false);
         form.speed = "0.05".to_owned();
         form.panels = vec!["events", "log"];

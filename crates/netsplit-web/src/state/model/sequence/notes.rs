@@ -5,7 +5,7 @@ use std::error::Error;
 use netsplit_checkers::search::Budget;
 use netsplit_scenarios::open::open_read;
 use netsplit_scenarios::sequence::transcript::Transcript;
-use netsplit_scenarios::sequence::{Draft, Verdict};
+use netsplit_scenarios::sequence::{Draft, LineStatus};
 use netsplit_view::format;
 use netsplit_view::sequence::anomalies::{Anomaly, Cause, find_with};
 use netsplit_words::say;
@@ -67,10 +67,10 @@ impl OpenSequence {
         let result = self.draft.result(step)?;
         let found = Vec::from_iter(self.anomalies().iter().filter(|anomaly| anomaly.step == step));
         let tone = match result.verdict {
-            Verdict::Holds if found.iter().any(|it| it.cause != Cause::Unchecked) => NoteTone::Violates,
-            Verdict::Holds if result.is_unanswered || !result.warnings.is_empty() => NoteTone::Warns,
-            Verdict::Holds => NoteTone::Holds,
-            Verdict::NotPlayed => NoteTone::Open,
+            LineStatus::Holds if found.iter().any(|it| it.cause != Cause::Unchecked) => NoteTone::Violates,
+            LineStatus::Holds if result.is_unanswered || !result.warnings.is_empty() => NoteTone::Warns,
+            LineStatus::Holds => NoteTone::Holds,
+            LineStatus::NotPlayed => NoteTone::Open,
             _ => NoteTone::Fails,
         };
         let heading = Vec::from_iter(result.verdict.heading().map(str::to_owned));
