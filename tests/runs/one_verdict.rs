@@ -1,15 +1,16 @@
-//! Generated runs are judged by the summary, the page, expectations and the commands, and all must agree.
+//! Generated runs are judged by the summary, the page, expectations, the search and the commands, and all must agree.
 
 use std::path::Path;
-use std::{fs, io};
+use std::{fs, process, thread};
 
 use netsplit_checkers::search::Budget;
 use netsplit_cli::exit::Exit;
+use netsplit_explore::find::{Options, Search};
 use netsplit_explore::sweep::{Plan, Row};
 use netsplit_scenarios::document::expectation::{Answer, Claim, Expectation};
-use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::expect::{Tally, missing_now};
 use netsplit_scenarios::registry::judge;
+use netsplit_scenarios::registry::tolerance::Tolerance;
 use netsplit_seeds::{at_least, scaled};
 use netsplit_view::summary::{Finding, Status, Summary};
 use netsplit_web::state::judging::LiveResults;
@@ -99,6 +100,19 @@ fn agreed_findings(document: &Value) -> (Findings, bool) {
     );
 
     let has_failed = !failures(&findings).is_empty();
+    // Grading is a search for the default goal.
+    let finds = |want: &str| {
+        let options = Options { want: Some(want.to_owned()), ..Options::default() };
+        Search::new(&record, &options).unwrap().replay(record.clone()).unwrap().finish().finding.is_some()
+    };
+    // Where no replica shows a value, the search has to go by the reads.
+    if !run.replicas().is_empty() {
+        assert_eq!(finds("lost-write"), shown.has_lost_write, "the search for a lost write in {document}");
+    }
+    if Tolerance::of(&record).unwrap().consistency.is_some_and(|promised| promised.name() == claim.0) {
+        assert_eq!(finds("failure"), has_failed, "the search in {document}");
+    }
+
     let (seed, until) = (record.scenario.seed, document["until"].as_str().unwrap());
     for (command, fails) in [
         ("run".to_owned(), has_failed),
@@ -113,23 +127,38 @@ fn agreed_findings(document: &Value) -> (Findings, bool) {
         (format!("ask --until {until}"), has_failed),
         (format!("check --consistency {}", claim.0), shown.is_inconsistent),
     ] {
-        let (exit, errors) = exit_of(&command, &record);
+        let Called { exit, errors, .. } = call(&command, &record.to_json());
         assert_eq!(exit == Exit::Violated, fails, "`{command}` of {document}: {errors}");
         assert_ne!(exit, Exit::BadUsage, "`{command}` of {document}: {errors}");
     }
+
+    let export = call("export --format edn", &record.to_json());
+    let checked = call(&format!("check --consistency {}", claim.0), &export.output);
+    let is_kept = !export.errors.contains("the export cannot show that");
+    assert_eq!(checked.exit == Exit::Violated, shown.is_inconsistent && is_kept, "the export of {document}");
     (shown, has("lost-writes", Status::NotChecked))
 }
 
-fn exit_of(command: &str, record: &RunRecord) -> (Exit, String) {
-    let name = format!("one-verdict-{}-{}.json", record.scenario.nodes, record.scenario.seed);
+struct Called {
+    exit: Exit,
+    output: String,
+    errors: String,
+}
+
+/// Runs a command on a file with this text.
+fn call(command: &str, text: &str) -> Called {
+    let name = format!("one-verdict-{}-{:?}", process::id(), thread::current().id());
     let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
-    fs::write(&file, record.to_json()).unwrap();
+    fs::write(&file, text).unwrap();
     let words = ["netsplit"].into_iter().chain(command.split(' ')).chain(file.to_str()).map(str::to_owned);
-    let mut errors = Vec::new();
-    (
-        netsplit_cli::run(Vec::from_iter(words), &mut io::sink(), &mut errors),
-        String::from_utf8_lossy_owned(errors),
-    )
+    let (mut output, mut errors) = (Vec::new(), Vec::new());
+    let exit = netsplit_cli::run(Vec::from_iter(words), &mut output, &mut errors);
+    fs::remove_file(file).unwrap();
+    Called {
+        exit,
+        output: String::from_utf8_lossy_owned(output),
+        errors: String::from_utf8_lossy_owned(errors),
+    }
 }
 
 #[test]

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Goal {
-    /// Any property is violated, or the history violates the consistency that the protocol claims.
+    /// Any property is violated, or the protocol breaks the consistency that it claims, also by losing a write.
     Failure,
     /// The property with this name is violated.
     Property(String),

@@ -126,9 +126,11 @@ impl Judge {
         let stalled =
             |judge: &Self| judge.violation(run, |_, at| judge.judges_liveness && at >= calm + grace());
         match &self.goal {
-            Goal::Failure => {
-                self.consistency.and_then(|claim| self.inconsistency(run, claim)).or_else(|| stalled(self))
-            }
+            Goal::Failure => self
+                .consistency
+                .and_then(|claim| self.inconsistency(run, claim))
+                .or_else(|| stalled(self))
+                .or_else(|| self.unread_loss(run)),
             Goal::Property(_) => stalled(self),
             Goal::Inconsistent(claim) => self.inconsistency(run, claim.of(model(scenario)?)),
             Goal::StaleRead => {
@@ -226,7 +228,14 @@ impl Judge {
         } else {
             Writes::of(run).lost().next().is_some()
         };
-        is_lost.then(|| self.met(here(run), say!("An acknowledged write is lost.").to_owned()))
+        is_lost.then(|| loss(run))
+    }
+
+    /// If the protocol promises that reads see every acknowledged write, a lost one is a failure before anybody reads it.
+    fn unread_loss(&self, run: &dyn Run) -> Option<Met> {
+        let is_promised =
+            matches!(self.consistency, Some(Consistency::Linearizable(_) | Consistency::Regular(_)));
+        (is_promised && Writes::of(run).lost().next().is_some()).then(|| loss(run))
     }
 
     /// A vote is split if a candidate times out in a round in which another one stood, and nobody has won.
@@ -245,6 +254,11 @@ impl Judge {
         self.candidacies.push((node, round));
         Some(say!("{one} and {other} split the vote, and {one} tries again.", one = node, other = rival?))
     }
+}
+
+fn loss(run: &dyn Run) -> Met {
+    let sentence = say!("An acknowledged write is lost.").to_owned();
+    Met { goal: Goal::LostWrite, moment: here(run), sentence }
 }
 
 fn stale_reads<'a>(run: &'a dyn Run, history: &History) -> impl Iterator<Item = &'a OpRow> + use<'a> {
