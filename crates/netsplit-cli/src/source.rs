@@ -9,6 +9,7 @@ use netsplit_formats::history::bad::BYTES;
 use netsplit_formats::{service_map, trace};
 use netsplit_scenarios::document::error::{LinkError, OpenError};
 use netsplit_scenarios::document::limits;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::edit::code;
 use netsplit_scenarios::expect::is_general;
 use netsplit_scenarios::input::is_sequence_file;
@@ -111,14 +112,6 @@ fn open_read(
     }?;
     if opened.record.scenario.extension.sequence.is_some() && !set.set.is_empty() {
         bail!("a sequence has its own settings: add a `set` line to it, and leave out --set");
-    }
-    if let Some((name, text)) = file.as_ref().filter(|(_, text)| Content::of(text) == Content::Document) {
-        let ambiguities = warnings::ambiguities(text, &opened.record).join(" ");
-        ensure!(
-            ambiguities.is_empty(),
-            "{name} can be read in two ways. {} To keep it as it is, open it on the page and save it.",
-            diagnostics::visible(&ambiguities)
-        );
     }
     let own = if opened.item.is_none() { opened.record.expect.clone() } else { Vec::new() };
     set.apply(&mut opened)?;
@@ -229,6 +222,7 @@ fn document(name: &str, text: &str, err: &mut dyn Write) -> Result<Opened> {
         Content::Flowchart | Content::Map => {
             let (record, remarks) = service_map::read(text)
                 .map_err(|problem| anyhow!(diagnostics::visible(&problem.to_string())))?;
+            refuse_ambiguous(text, &record)?;
             diagnostics::remarks(&remarks, err)?;
             return Ok(load_text(&Fragment::default(), &record.to_json())?);
         }
@@ -251,8 +245,20 @@ fn document(name: &str, text: &str, err: &mut dyn Write) -> Result<Opened> {
         Err(LinkError::Document(OpenError::NotJson { .. })) if !resembles_json => bail!(
             "this is not a scenario in JSON, a flowchart, a link, or a sequence with a first line such as `raft 3`"
         ),
-        opened => Ok(opened?),
+        Err(error) => Err(error.into()),
+        Ok(opened) => refuse_ambiguous(text, &opened.record).map(|()| opened),
     }
+}
+
+/// A verdict on the reading that the author did not mean would mislead, and nobody reads the warnings of a test that passes.
+fn refuse_ambiguous(text: &str, record: &RunRecord) -> Result<()> {
+    let ambiguities = warnings::ambiguities(text, record).join(" ");
+    ensure!(
+        ambiguities.is_empty(),
+        "this can be read in two ways. {} To keep it as it is, open it on the page and save it.",
+        diagnostics::visible(&ambiguities)
+    );
+    Ok(())
 }
 
 /// Opens a link or a gallery name.

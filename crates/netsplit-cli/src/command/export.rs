@@ -4,7 +4,7 @@ use std::io::Write;
 use std::sync::Arc;
 
 use anyhow::{Result, bail, ensure};
-use netsplit_checkers::search::{Budget, judge};
+use netsplit_checkers::search::Budget;
 use netsplit_checkers::verdict::Consistency;
 use netsplit_formats::history::reading::Reading;
 use netsplit_formats::mermaid::{self, Diagram};
@@ -115,11 +115,12 @@ fn flowchart(opened: &Opened, out: &mut dyn Write) -> Result<()> {
 
 fn history(format: Format, case: &Case, out: &mut dyn Write) -> Result<()> {
     let told = case.export_history();
-    let judge = |claim| judge(claim, &case.account.history, Budget::USUAL);
     match format {
         Format::Edn => jepsen::write(&told, out)?,
         Format::Porcupine => {
-            porcupine::write(&told, judge(Consistency::Linearizable(case.model)).order(), out)?;
+            let clients = case.clients.with(Arc::clone(&case.account.history));
+            let verdict = clients.check(Consistency::Linearizable(case.model), Budget::USUAL);
+            porcupine::write(&told, verdict.order(), out)?;
         }
         Format::Html => {
             let checked = CheckedClaim::of(case, Consistency::headline(case.model), Budget::USUAL);

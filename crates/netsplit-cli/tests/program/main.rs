@@ -32,6 +32,7 @@ mod maps;
 mod measuring;
 mod misspelling;
 mod namesakes;
+mod one_judge;
 mod options;
 mod outages;
 mod outcomes;

@@ -42,16 +42,28 @@ fn timers_can_be_given_by_name() {
 }
 
 #[test]
-fn what_is_doubtful_opens_with_one_warning() {
-    for (text, warning) in [
+fn what_has_two_readings_is_refused_with_both() {
+    for (text, readings) in [
         (&*map("", r#""time": 30"#), "parts[1].time has no unit, so it is 30 nanoseconds"),
         (r#"{"until": 5000}"#, "write \"5000ms\""),
         (r#"{"clocks": [{"node": "n1", "offset": -20, "drift": 5}]}"#, "clocks[0].offset has no unit"),
         (r#"{"network": {"link": {"loss": 20}}}"#, "for 20 %, write 200000"),
-        (r#"{"warm_up": "1m"}"#, "warm_up does not end before the run"),
-        (r#"{"faults": [{"do": "crash", "target": "n1", "at": "1s", "until": "2s"}]}"#, "without `every`"),
         (r#"{"nodes": 3, "nodes": 4}"#, "nodes is given twice"),
         (&map("", r#""workers": 1, "workers": 2"#), "parts[1].workers is given twice"),
+    ] {
+        let called = run(text);
+        assert!(
+            called.code == 2 && called.err.lines().count() == 1 && called.err.contains(readings),
+            "{called:?}"
+        );
+    }
+}
+
+#[test]
+fn what_is_doubtful_opens_with_one_warning() {
+    for (text, warning) in [
+        (r#"{"warm_up": "1m"}"#, "warm_up does not end before the run"),
+        (r#"{"faults": [{"do": "crash", "target": "n1", "at": "1s", "until": "2s"}]}"#, "without `every`"),
         (
             r#"{"protocol": "quorum-replication", "params": {"hinted_handoff": true}}"#,
             "unless quorum is sloppy",

@@ -1,5 +1,7 @@
 //! Checks expectations against the state of a run at its cursor.
 
+use netsplit_checkers::evidence;
+use netsplit_checkers::evidence::Doubt::{NoneAnswered, NothingSent};
 use netsplit_checkers::search::Budget;
 use netsplit_sim::describe::shown_value;
 use netsplit_sim::history::{OpRow, Outcome, Value};
@@ -148,7 +150,9 @@ fn of_verdict(run: &dyn Run, scenario: &Scenario, claim: Claim, expected: Answer
     let discarded = || Standing::Unknown("a history whose start was discarded".to_owned());
     let Some(clients) = ClientHistory::of(run) else { return discarded() };
     let verdict = clients.check(claim.of(model), Budget::USUAL);
-    let doubt = clients.judgement(&verdict).doubt().filter(|_| proof == Proof::Needed);
+    // A scenario may well say that a history of writes alone is still in order, before the read that breaks it.
+    let is_empty = |doubt: &evidence::Doubt| matches!(doubt, NothingSent | NoneAnswered);
+    let doubt = clients.judgement(&verdict).doubt().filter(is_empty).filter(|_| proof == Proof::Needed);
     match Answer::of(&verdict) {
         Answer::Ok | Answer::Unknown if clients.is_partial => discarded(),
         Answer::Ok if let Some(doubt) = doubt => {
