@@ -7,7 +7,7 @@ use netsplit_checkers::history::History;
 use netsplit_checkers::measures::Stale;
 use netsplit_checkers::search::Budget;
 use netsplit_checkers::verdict::Consistency;
-use netsplit_scenarios::assessment::Assessment;
+use netsplit_scenarios::assessment::{Assessment, Writes};
 use netsplit_scenarios::document::error::OpenError;
 use netsplit_scenarios::document::expectation::Answer;
 use netsplit_scenarios::measure::query::Reading;
@@ -178,7 +178,7 @@ impl Trial {
         verdict.violated = assessment.violated.iter().copied().map(str::to_owned).collect();
         verdict.has_lost_write = assessment.writes.lost().next().is_some();
         verdict.has_write_only_on_crashed =
-            checks.is_some_and(|it| it.only_on_crashed) && judge::has_write_only_on_crashed(&*self.run);
+            checks.is_some_and(|it| it.only_on_crashed) && Writes::of(&*self.run).is_any_missing();
         self.assessment = Some(assessment);
         if checks.is_some_and(|it| it.counts) {
             self.count();

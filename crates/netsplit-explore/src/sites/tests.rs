@@ -1,8 +1,8 @@
 use netsplit_checkers::evidence::{Doubt, Judgement};
+use netsplit_scenarios::assessment::{self, Writes};
 use netsplit_scenarios::link;
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::pausing::finish;
-use netsplit_scenarios::registry::judge;
 use netsplit_sim::time::SimTime;
 
 use super::{Failure, Layout, Report, Risk};
@@ -152,7 +152,7 @@ fn a_write_is_lost_only_if_the_lost_site_could_acknowledge_it_and_the_linked_run
         );
         let mut run = open(&opened.record).unwrap();
         run.seek(run.until()).unwrap();
-        assert_eq!(judge::has_write_only_on_crashed(&*run), is_lost, "{item}");
+        assert_eq!(Writes::of(&*run).doubt == Some(assessment::Doubt::Stranded), is_lost, "{item}");
     }
 }
 

@@ -8,8 +8,8 @@ use std::error::Error;
 
 use netsplit_checkers::history::Row;
 use netsplit_checkers::lost::Fate;
-use netsplit_sim::describe::Replicas;
-use netsplit_sim::history::{OpRow, Value};
+use netsplit_sim::describe::{Panel, Replicas, Window};
+use netsplit_sim::history::{Function, OpRow, Outcome, Value};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::{Run, Status};
 
@@ -40,7 +40,7 @@ pub enum Doubt {
 }
 
 impl Writes {
-    /// Those at the cursor. There are none if the protocol does not show its replicas.
+    /// Those at the cursor. A protocol that does not show its replicas has none, but its logs may raise a doubt.
     pub fn of(run: &dyn Run) -> Self {
         let replicas = judge::with_vanished_keys(run, run.replicas());
         Self::among(run, usize::MAX, &replicas)
@@ -51,7 +51,10 @@ impl Writes {
     pub fn among(run: &dyn Run, count: usize, replicas: &Replicas) -> Self {
         let Coverage { rows, is_partial, .. } = Coverage::of(run);
         if replicas.is_empty() {
-            return Self::default();
+            return Self {
+                doubt: is_only_in_crashed_logs(run, rows).then_some(Doubt::Stranded),
+                ..Self::default()
+            };
         }
         if is_partial {
             return Self { doubt: Some(Doubt::HistoryTooLong), ..Self::default() };
@@ -68,6 +71,11 @@ impl Writes {
     /// The lost ones.
     pub fn lost(&self) -> impl Iterator<Item = (Row, Fate)> {
         self.gone.iter().copied().filter(|(_, fate)| fate.is_loss())
+    }
+
+    /// Whether one is lost unless a crashed server returns.
+    pub fn is_any_missing(&self) -> bool {
+        self.doubt == Some(Doubt::Stranded) || self.lost().next().is_some()
     }
 
     /// Without knowledge of what is `returning`, any write may. So may one whose key no running replica has, since a
@@ -99,12 +107,44 @@ fn awaits_restart(run: &dyn Run) -> bool {
     servers().any(is_crashed) && !servers().any(has_taken_over)
 }
 
+/// Whether the running servers' logs have fewer writes than were acknowledged, and a crashed server's has enough. A
+/// write that an unacknowledged one hides goes unnoticed.
+fn is_only_in_crashed_logs(run: &dyn Run, rows: &[OpRow]) -> bool {
+    if !awaits_restart(run) || run.facts().shows_replicas() {
+        return false;
+    }
+    let is_acknowledged = |row: &&OpRow| {
+        row.operation.function == Function::Write
+            && matches!(row.returned_by(run.step()), Some((_, Outcome::Ok(_))))
+    };
+    let acknowledged = rows.iter().filter(is_acknowledged).count() as u64;
+    most_logged_writes(run) < acknowledged
+        && restarted(run).is_ok_and(|run| most_logged_writes(&*run) >= acknowledged)
+}
+
+/// The most writes that a running server has in its log.
+fn most_logged_writes(run: &dyn Run) -> u64 {
+    let logged_writes = |id| {
+        let view = run.node_in(id, Window::ALL);
+        let last =
+            view.panels.iter().find_map(|it| if let Panel::Log(log) = it { Some(log.last) } else { None })?;
+        Some(last.saturating_sub(run.state_facts().server(id, &view).entries.len() as u64))
+    };
+    let running = run.topology().servers().filter(|id| run.status(*id) != Status::Crashed);
+    running.filter_map(logged_writes).max().unwrap_or(0)
+}
+
 /// The replicas' values. One that is down has those that it would restart with.
 pub fn stored(run: &dyn Run) -> Result<Replicas, Box<dyn Error + Send + Sync>> {
+    restarted(run).map(|run| run.replicas())
+}
+
+/// A copy of the run in which every crashed server has just restarted.
+fn restarted(run: &dyn Run) -> Result<Box<dyn Run>, Box<dyn Error + Send + Sync>> {
     let mut fork = run.fork();
     for server in run.topology().servers().filter(|id| run.status(*id) == Status::Crashed) {
         fork.intervene(Intervention::Restart(server))?;
         fork.seek(fork.now())?;
     }
-    Ok(fork.replicas())
+    Ok(fork)
 }

@@ -9,7 +9,6 @@ use netsplit_checkers::model::Model;
 use netsplit_checkers::session::{Session, Sessions};
 use netsplit_checkers::verdict::Consistency;
 use netsplit_sim::describe::Replicas;
-use netsplit_sim::describe::{Panel, Window};
 use netsplit_sim::history::{self, Function, Moment, OpRow};
 use netsplit_sim::id::{NodeId, ProcessId, Step};
 use netsplit_sim::intervention::Intervention;
@@ -140,28 +139,6 @@ pub fn with_vanished_keys(run: &dyn Run, mut replicas: Replicas) -> Replicas {
         }
     }
     replicas
-}
-
-/// Whether an acknowledged write is on no running server, so that it is lost unless a crashed one returns. A store
-/// shows this by lacking the write's key, and a log by having fewer writes than were acknowledged. So a write that
-/// another one hides goes unnoticed.
-pub fn has_write_only_on_crashed(run: &dyn Run) -> bool {
-    let mut acknowledged = run.history().iter().filter(|row| {
-        row.operation.function == Function::Write
-            && matches!(row.returned_by(run.step()), Some((_, history::Outcome::Ok(_))))
-    });
-    if run.facts().shows_replicas() {
-        let replicas = run.replicas();
-        return acknowledged.any(|row| !replicas.contains_key(&row.operation.key));
-    }
-    let writes_in_log = |id| {
-        let view = run.node_in(id, Window::ALL);
-        let last =
-            view.panels.iter().find_map(|it| if let Panel::Log(log) = it { Some(log.last) } else { None });
-        last.map_or(u64::MAX, |last| last - run.state_facts().server(id, &view).entries.len() as u64)
-    };
-    let running = run.topology().servers().filter(|id| run.status(*id) != Status::Crashed);
-    acknowledged.count() as u64 > running.map(writes_in_log).max().unwrap_or(0)
 }
 
 /// The values that the replicas hold. A replica without one has what a delete leaves.
