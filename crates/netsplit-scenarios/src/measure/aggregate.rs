@@ -33,6 +33,7 @@ struct MeasuredRun {
     ended: u64,
     answered: u64,
     has_untested_fault: bool,
+    ends_with_untested_fault: bool,
     has_fault_before_load: bool,
     outage_bounds: Option<[u64; 2]>,
 }
@@ -44,11 +45,14 @@ impl MeasuredRun {
         let bounds = self.outage_bounds.filter(|_| measure.is_outage() && value.strict() == value.plain());
         let is_open =
             bounds.is_some_and(|[least, most]| allows(least as f64 / 1e9) != allows(most as f64 / 1e9));
+        // The requests before and after a short fault show that no long outage fits between them.
+        let is_ruled_out =
+            bounds.is_some() && !is_open && !allows(f64::INFINITY) && !self.ends_with_untested_fault;
         let is_violated = !is_open && value.strict().is_some_and(|value| !allows(value));
         Judgement::of(is_violated, Evidence::Requests { sent: self.sent, counted })
             .unless(value.strict().is_none(), Doubt::NothingToMeasure)
             .unless(value.at_worst().map(allows) != value.strict().map(allows), Doubt::StillWaiting)
-            .unless(self.has_untested_fault, Doubt::UntestedFault)
+            .unless(self.has_untested_fault && !is_ruled_out, Doubt::UntestedFault)
             .unless(is_open || self.has_fault_before_load, Doubt::Unobserved)
     }
 }
@@ -79,6 +83,7 @@ impl Aggregate {
                 ended,
                 answered,
                 has_untested_fault,
+                ends_with_untested_fault: reading.ends_with_untested_fault,
                 has_fault_before_load,
                 outage_bounds,
             },

@@ -56,6 +56,8 @@ pub struct Reading {
     pub load_stopped: Option<SimTime>,
     /// Whether the period has a fault that no request has met.
     pub has_untested_fault: bool,
+    /// Whether that fault is not over.
+    pub ends_with_untested_fault: bool,
     /// Whether it has a passing fault that began before the load.
     pub has_fault_before_load: bool,
     /// The least and the most nanoseconds that the longest outage can have lasted, if that measure is wanted.
@@ -143,6 +145,7 @@ impl Measurements {
             failures_until,
             load_stopped,
             has_untested_fault,
+            ends_with_untested_fault: self.ends_with_untested_fault(selection, period),
             has_fault_before_load: self.has_fault_before_load(period),
             outage_bounds: wants_outage.then(|| self.outage_bounds(selection, period).map(|bound| bound.0)),
         }

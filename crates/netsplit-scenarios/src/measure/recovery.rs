@@ -1,7 +1,7 @@
 //! When requests fared normally again after a fault.
 
 use netsplit_checkers::measures::Quantile;
-use netsplit_sim::availability::Service;
+use netsplit_sim::availability::{Outage, Service};
 use netsplit_sim::telemetry::InFlight;
 use netsplit_sim::time::{SimDuration, SimTime};
 use serde::{Deserialize, Serialize};
@@ -12,7 +12,7 @@ use super::{FaultPeriod, Measurements, NEVER, Selection, Summary};
 const TOLERANCE: f64 = 0.05;
 /// A recovery is believed if the good requests after it are less likely than this to be luck.
 const LUCK: f64 = 0.01;
-/// This many slow requests beyond the tolerance can be chance.
+/// This many failed or slow requests beyond the tolerance can be chance.
 const STRAY: f64 = 2.0;
 /// The chance that a kind of request is common, and yet is missing among those that show what is normal.
 const MISSED: f64 = 5e-5;
@@ -20,6 +20,8 @@ const MISSED: f64 = 5e-5;
 const SLOWER: u64 = 3;
 /// A difference between two shares is believed if it is this many standard errors.
 const CERTAIN: f64 = 4.5;
+/// Below this many standard errors, it may well be chance.
+const LIKELY: f64 = 2.3;
 /// How soon an outage must begin to count as the effect of a fault, in a system that stays slow.
 const ONSET: SimDuration = SimDuration::from_secs(1);
 /// No request counts as slow below this.
@@ -36,7 +38,7 @@ pub enum Recovery {
     Slower(SimDuration),
     /// They were still failing at the cursor or at the next fault.
     Never,
-    /// No request has ended since, or a client that was not served has not tried again.
+    /// No request has ended since, a client that was not served has not tried again, or too few requests came before.
     Unknown,
 }
 
@@ -81,8 +83,11 @@ impl Measurements {
         let next = self.next_fault(origin + SimDuration(1));
         let share = normal.failed_share().unwrap_or_default();
         // Where requests fail anyway, a client that asks rarely has outages that are not the fault's.
-        let own =
-            self.outages(selection, Some(fault)).filter(|(_, it)| share == 0.0 || it.from <= origin + ONSET);
+        // Nor is a stray timeout, which looks like a lasting outage if the run ends just then.
+        let is_stray = |outage: &Outage| !outage.is_over && (1..=STRAY as u64).contains(&outage.failures);
+        let own = self
+            .outages(selection, Some(fault))
+            .filter(|(_, it)| it.from <= origin + ONSET || share == 0.0 && !is_stray(it));
         let (lasting, ended): (Vec<_>, Vec<_>) = own.partition(|(_, it)| !it.is_over || it.to > next);
         if !lasting.is_empty() {
             let is_untried =
@@ -103,6 +108,7 @@ impl Measurements {
             .or_else(|| end_of_stray_slowness(&outcomes, failures_end?, allowed))
             .filter(|_| !has_higher_median(&outcomes, normal));
         match (failures_end, slowness_end) {
+            (None, _) if may_be_usual(&outcomes, normal) => Recovery::Unknown,
             (None, _) => Recovery::Never,
             (Some(time), None) => {
                 // Among slow answers, long gaps occur by chance.
@@ -154,16 +160,44 @@ fn far_above_median(normal: &Summary) -> SimDuration {
 }
 
 /// Whether most requests take far longer than they did, in the later half of the time. A high normal p99, as behind a
-/// cache, hides that from the count of slow requests. This is a test of two proportions.
+/// cache, hides that from the count of slow requests.
 fn has_higher_median(outcomes: &[Outcomes], normal: &Summary) -> bool {
-    let later = outcomes[outcomes.len() / 2..].iter();
-    let (all, above) =
-        later.fold((0.0, 0.0), |(all, above), it| (all + it.all as f64, above + it.above_median as f64));
-    let (normal_all, normal_above) =
-        (normal.answered() as f64, normal.latencies.count_above(far_above_median(normal)) as f64);
-    let pooled = (above + normal_above) / (all + normal_all);
-    let error = (pooled * (1.0 - pooled) * (1.0 / all + 1.0 / normal_all)).sqrt();
-    2.0 * above > all && above / all - normal_above / normal_all > CERTAIN * error
+    let later = Proportion::in_later_half(outcomes, |it| it.above_median);
+    let usual =
+        Proportion { part: normal.latencies.count_above(far_above_median(normal)), all: normal.answered() };
+    2 * later.part > later.all && later.exceeds(usual, CERTAIN)
+}
+
+/// Whether a few requests go on failing, at a rate that those before the fault were too few to rule out.
+fn may_be_usual(outcomes: &[Outcomes], normal: &Summary) -> bool {
+    let later = Proportion::in_later_half(outcomes, |it| it.failed);
+    let usual = Proportion { part: normal.failed(), all: normal.ended() };
+    usual.all > 0 && 2 * later.part < later.all && !later.exceeds(usual, LIKELY)
+}
+
+/// Some of all requests.
+#[derive(Clone, Copy)]
+struct Proportion {
+    part: u64,
+    all: u64,
+}
+
+impl Proportion {
+    fn in_later_half(outcomes: &[Outcomes], part: fn(&Outcomes) -> u64) -> Self {
+        let later = &outcomes[outcomes.len() / 2..];
+        Self { part: later.iter().map(part).sum(), all: later.iter().map(|it| it.all).sum() }
+    }
+
+    fn share(self) -> f64 {
+        self.part as f64 / self.all as f64
+    }
+
+    /// Whether it is greater by so many standard errors: the z-test of two proportions.
+    fn exceeds(self, other: Self, errors: f64) -> bool {
+        let pooled = Self { part: self.part + other.part, all: self.all + other.all }.share();
+        let error = (pooled * (1.0 - pooled) * (1.0 / self.all as f64 + 1.0 / other.all as f64)).sqrt();
+        self.share() - other.share() > errors * error
+    }
 }
 
 /// The change point of a CUSUM (Page 1954): the time before which bad requests most exceed the `allowed` share.

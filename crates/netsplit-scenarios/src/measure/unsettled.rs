@@ -42,7 +42,7 @@ impl Measurements {
     }
 
     /// Whether a fault that lasts is part of the period, and has not even stalled or failed a request.
-    fn ends_with_untested_fault(&self, selection: &Selection, period: Period) -> bool {
+    pub(super) fn ends_with_untested_fault(&self, selection: &Selection, period: Period) -> bool {
         let is_included = match period {
             Period::Whole => true,
             Period::During(fault) => self.faults[fault].to.is_none(),

@@ -31,7 +31,7 @@ pub struct Outage {
     pub unobserved: SimDuration,
     pub(super) is_first_wait: bool,
     /// The failures during it, and later ones of requests that had arrived by its end.
-    pub(super) failures: u64,
+    pub failures: u64,
 }
 
 impl Outage {
