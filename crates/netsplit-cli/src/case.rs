@@ -37,6 +37,8 @@ pub(crate) struct Case {
     pub(crate) remarks: Vec<String>,
     /// The fate of acknowledged writes, as sentences, if the replicas agree.
     pub(crate) losses: Vec<String>,
+    /// Whether one of them is lost.
+    pub(crate) has_lost_write: bool,
     /// The kind of object stored under each key.
     pub(crate) model: Model,
     /// The value that every key starts with, unless it starts empty.
@@ -79,6 +81,7 @@ impl Case {
             lines,
             remarks,
             losses: Vec::new(),
+            has_lost_write: false,
             model,
             initial: reading.initial,
             alternatives,
@@ -108,7 +111,9 @@ impl Case {
         let account = Account::of_run(run, Arc::clone(&clients.history));
         let band = |fault: &Fault| Band { label: fault.label.clone(), from: fault.from, to: fault.to };
         let bands = account.faults.iter().map(band).collect();
-        let losses = Losses::of(run, &account).map_or_else(Vec::new, |losses| {
+        let losses = Losses::of(run, &account);
+        let has_lost_write = losses.iter().flat_map(|losses| &losses.lost).any(|(_, fate)| fate.is_loss());
+        let losses = losses.map_or_else(Vec::new, |losses| {
             let count = [losses.count.sentence()].into_iter().filter(|_| losses.count != Count::default());
             count.chain(losses.told(&account)).collect()
         });
@@ -121,6 +126,7 @@ impl Case {
             lines: Vec::new(),
             remarks: Vec::new(),
             losses,
+            has_lost_write,
             model,
             initial: None,
             alternatives: Alternatives::default(),

@@ -1,5 +1,6 @@
 //! What `sweep` and `ask` require of each of their runs. Unless `--judge` says otherwise, it is what `run` requires.
 
+use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use netsplit_checkers::search::Budget;
@@ -21,6 +22,9 @@ pub(crate) struct Correctness {
     inconsistent: Option<(u64, String)>,
     lost_write: Option<u64>,
     undecided: Option<u64>,
+    unchecked: Option<(u64, String)>,
+    /// Whether any run has put it to the test, for each model that the user has named.
+    is_tested: BTreeMap<String, bool>,
     is_unfinished: bool,
 }
 
@@ -35,6 +39,8 @@ impl Correctness {
             inconsistent: None,
             lost_write: None,
             undecided: None,
+            unchecked: None,
+            is_tested: BTreeMap::new(),
             is_unfinished: false,
         }
     }
@@ -72,6 +78,14 @@ impl Correctness {
         self.violated = self.violated.take().or_else(|| Some((seed, found.violated.first()?.clone())));
         self.lost_write = self.lost_write.or((found.has_lost_write && self.claims.is_none()).then_some(seed));
         self.undecided = self.undecided.or(is_open.then_some(seed));
+        let only_measures = self.claims.as_ref().is_some_and(Vec::is_empty);
+        let unchecked = found.unchecked.clone().filter(|_| !only_measures);
+        self.unchecked = self.unchecked.take().or(unchecked.map(|name| (seed, name)));
+        for (name, answer) in &found.claims {
+            if self.claims.iter().flatten().any(|claim| claim.0 == name) {
+                *self.is_tested.entry(name.clone()).or_default() |= *answer != Answer::Unknown;
+            }
+        }
         self.is_unfinished |= found.stopped.is_some();
     }
 
@@ -96,7 +110,23 @@ impl Correctness {
                  --judge= to measure only"
             )?;
         }
+        if let Some((seed, property)) = &self.unchecked {
+            writeln!(
+                err,
+                "netsplit: seed {seed} gave up checking the property {property}; run that seed to see why, or pass \
+                 --judge= to measure only"
+            )?;
+        }
+        let untested = self.is_tested.iter().find(|(_, is_tested)| !**is_tested);
+        if let Some((model, _)) = untested.filter(|_| self.undecided.is_none()) {
+            writeln!(
+                err,
+                "netsplit: no run puts the model {model} to the test; let the clients read what is written"
+            )?;
+        }
+        let is_open =
+            self.is_unfinished || self.undecided.is_some() || self.unchecked.is_some() || untested.is_some();
         let has_failed = self.violated.is_some() || self.inconsistent.is_some() || self.lost_write.is_some();
-        Ok(Exit::of_result(has_failed, !self.is_unfinished && self.undecided.is_none()))
+        Ok(Exit::of_result(has_failed, !is_open))
     }
 }

@@ -50,7 +50,8 @@ fn judge(
     if !arguments.json {
         judged::head(&case, out)?;
     }
-    let mut exit = Exit::Fine;
+    // Whoever names a model asks about that alone, as with --judge.
+    let mut exit = Exit::of_result(case.has_lost_write && arguments.consistency.is_empty(), true);
     for claim in arguments.claims(case.model) {
         let judged = CheckedClaim::of(&case, claim, Budget(arguments.budget));
         match arguments.json {

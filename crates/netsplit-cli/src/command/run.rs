@@ -9,6 +9,7 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 use netsplit_formats::mermaid::{self, Diagram};
 use netsplit_formats::{ExportError, shiviz, trace};
+use netsplit_scenarios::assessment::unchecked_property;
 use netsplit_scenarios::edit::code;
 use netsplit_scenarios::expect::{is_general, is_settled_by};
 use netsplit_scenarios::link::fingerprint::{Departure, Fingerprint};
@@ -127,8 +128,11 @@ fn once(arguments: &RunArguments, out: &mut dyn Write, err: &mut dyn Write) -> R
     if departure.is_some() {
         return Ok(Exit::Differs);
     }
-    let exit = Exit::of_result(!run.violations().is_empty(), holds && checked.iter().all(Checked::is_met))
-        .with(Exit::of_settings(&opened.record));
+    let is_decided = holds
+        && checked.iter().all(Checked::is_met)
+        && unchecked_property(&*run, &opened.record.scenario).is_none();
+    let exit =
+        Exit::of_result(!run.violations().is_empty(), is_decided).with(Exit::of_settings(&opened.record));
     if may_be_inconsistent || exit == Exit::Violated {
         return Ok(exit);
     }

@@ -199,3 +199,72 @@ fn a_fault_that_leaves_no_trace_is_never_followed_by_slowness() {
         assert!(called.code == 0 && !called.out.contains("slower"), "case {case}, {input}: {called:?}");
     }
 }
+
+#[test]
+fn a_safety_property_that_gave_up_leaves_the_result_open() {
+    let all =
+        |at, what: &'static str| ["n2", "n3", "n4"].map(|node| json!({ "at": at, "do": { what: node } }));
+    let wiped = json!({ "protocol": "services", "until": "10s", "load": [{ "client": "c1", "rate": 20 }],
+        "script": ([all("4s", "crash_losing_disk"), all("4100ms", "restart")].concat()),
+        "map": { "parts": [
+            { "name": "users", "kind": "users", "calls": ["api"] },
+            { "name": "api", "kind": "service", "calls": ["db"] },
+            { "name": "db", "kind": "database", "replicas": 3, "replication": "quorum" },
+        ] } });
+    assert_says(3, "not checked", "run", &wiped);
+    for command in ["ask", "sweep --seeds 0..2"] {
+        assert_says(3, "gave up checking the property nothing-lost", command, &wiped);
+        assert_says(0, "", &format!("{command} --judge="), &wiped);
+    }
+    assert_says(3, "Inconclusive for nothing-lost", "find --with crash,restart,disk-loss --runs 100", &wiped);
+}
+
+/// The slow clock of n2 loses the second write, and nobody reads.
+fn unread_loss() -> Value {
+    let write = |at, client, value| json!({ "at": at, "do": { "request": { "client": client, "op": { "write": { "key": 0, "value": value } } } } });
+    json!({
+        "protocol": "quorum-replication", "nodes": 3, "until": "4s", "params": { "reconciliation": "last_writer_wins" },
+        "clocks": [{ "node": "n2", "offset": "-5s" }], "clients": [{}, { "home": "n2" }],
+        "script": [write("1s", "c1", 1), write("2s", "c2", 2)],
+    })
+}
+
+#[test]
+fn a_model_that_is_required_needs_evidence() {
+    for command in ["ask --judge linearizable", "sweep --seeds 0..2 --judge regular"] {
+        assert_says(3, "no run puts the model", command, &unread_loss());
+    }
+}
+
+#[test]
+fn check_and_find_fail_on_a_loss_that_nobody_has_read() {
+    assert_says(1, "acknowledged but lost", "check", &unread_loss());
+    assert_says(3, "acknowledged but lost", "check --consistency regular", &unread_loss());
+    assert_says(1, "", "find --runs 1", &unread_loss());
+}
+
+#[test]
+fn timeouts_that_happen_anyway_are_not_blamed_on_a_fault() {
+    let map = |time| {
+        json!({ "protocol": "services", "until": "20s", "network": { "link": { "delay": { "constant": "1ms" } } },
+        "load": [{ "client": "c1", "rate": 20, "start": "1s" }],
+        "map": { "parts": [
+            { "name": "users", "kind": "users", "calls": ["lb"] },
+            { "name": "lb", "kind": "balancer", "managed": true, "calls": ["api"] },
+            { "name": "api", "kind": "service", "instances": 2, "time": time },
+        ] } })
+    };
+    // One request in 200 times out, and with this seed the last one does.
+    assert_says(0, "", "review --seed 3 --require recovers", &map("200ms"));
+    // One in 25 does, but none of the few before the fault.
+    let called = call("review --seed 0", &map("300ms").to_string());
+    assert!(called.code == 0 && !called.out.contains("still failing"), "{called:?}");
+}
+
+#[test]
+fn a_short_fault_between_two_requests_hides_no_long_outage() {
+    let ask = |limit| format!("ask --pause n3 --at 3s --for 200ms --until 10s --require outage<{limit}");
+    let seldom = cluster(&json!({ "load": [{ "client": "c1", "rate": 4, "start": "1s" }] }));
+    assert_says(0, "is met", &ask("6s"), &seldom);
+    assert_says(1, "inconclusive", &ask("100ms").replace("--pause", "--seed 1 --pause"), &seldom);
+}

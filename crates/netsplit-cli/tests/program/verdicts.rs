@@ -95,7 +95,7 @@ fn no_verdict_improves_by_forgetting() {
         ("run evicted-events", 3, "never; found: 52"),
         ("run evicted-operations", 3, "4 of 4 expectations of this scenario are not met"),
         ("run property-gives-up", 3, "found: not checked"),
-        ("ask property-gives-up", 0, "“No order is lost” not checked"),
+        ("ask property-gives-up", 3, "“No order is lost” not checked"),
         ("run queue-loses-disk", 0, "49 finished, 0 waiting, 23 dead"),
         (
             "ask drops-before-crash --until 25s --crash n2 --at 24s --for ever --seed 1 --require dropped<1",

@@ -7,7 +7,8 @@ use netsplit_checkers::history::History;
 use netsplit_checkers::measures::Stale;
 use netsplit_checkers::search::Budget;
 use netsplit_checkers::verdict::Consistency;
-use netsplit_scenarios::assessment::{Assessment, Writes};
+use netsplit_scenarios::assessment::{Assessment, Writes, unchecked_property};
+use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::document::error::OpenError;
 use netsplit_scenarios::document::expectation::Answer;
 use netsplit_scenarios::measure::query::Reading;
@@ -50,6 +51,8 @@ pub struct Findings {
     pub left_out: Option<String>,
     /// The names of the violated properties, each once, in the order of the protocol's list.
     pub violated: Vec<String>,
+    /// The name of the first safety property that gave up.
+    pub unchecked: Option<String>,
     /// The answer to each claim, by its name.
     pub claims: Vec<(String, Answer)>,
     /// Whether a claim is unknown because its check gave up, and not merely for lack of reads.
@@ -80,6 +83,7 @@ pub struct Staleness {
 /// A run in progress.
 pub struct Trial {
     pub(crate) run: Box<dyn Run>,
+    scenario: Scenario,
     probe: Probe,
     claims: Vec<Consistency>,
     /// Those at the ends of the queries' windows that the run has passed, in order.
@@ -115,6 +119,7 @@ impl Trial {
         };
         Self {
             run,
+            scenario: record.scenario,
             probe,
             claims,
             loads: Vec::new(),
@@ -176,6 +181,7 @@ impl Trial {
             Assessment::begin(&*self.run, self.claims.clone(), Budget(checks.map_or(0, |it| it.steps)));
         let verdict = &mut self.sample.verdict;
         verdict.violated = assessment.violated.iter().copied().map(str::to_owned).collect();
+        verdict.unchecked = unchecked_property(&*self.run, &self.scenario).map(str::to_owned);
         verdict.has_lost_write = assessment.writes.lost().next().is_some();
         verdict.has_write_only_on_crashed =
             checks.is_some_and(|it| it.only_on_crashed) && Writes::of(&*self.run).is_any_missing();

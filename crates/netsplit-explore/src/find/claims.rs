@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_checkers::evidence::{Answers, Evidence, Judgement};
+use netsplit_checkers::evidence::{Answers, Doubt, Evidence, Judgement};
 use netsplit_checkers::verdict::Consistency;
 use netsplit_scenarios::edit::code;
 use netsplit_sim::property::CheckStatus;
@@ -23,6 +23,9 @@ pub(super) struct Tested {
     pub(super) answers: Answers,
     /// The properties that could have failed in any of them, by position.
     pub(super) properties: BTreeSet<u16>,
+    /// The safety properties that may have missed a violation in any of them.
+    #[serde(default)]
+    pub(super) given_up: BTreeSet<u16>,
 }
 
 impl Tested {
@@ -31,6 +34,7 @@ impl Tested {
         self.elections += other.elections;
         self.answers.merge(other.answers);
         self.properties.extend(other.properties);
+        self.given_up.extend(other.given_up);
     }
 }
 
@@ -91,7 +95,7 @@ impl Claim {
         vec![Self { name: want.to_owned(), needs, is_required: true }]
     }
 
-    fn evidence(&self, Tested { runs, elections, answers, properties }: &Tested) -> Evidence {
+    fn evidence(&self, Tested { runs, elections, answers, properties, .. }: &Tested) -> Evidence {
         match self.needs {
             _ if *runs == 0 => Evidence::Checks(0),
             Needs::Safety(index) | Needs::Liveness(index) => {
@@ -113,12 +117,13 @@ pub struct Verdicts(Vec<(Claim, Judgement)>);
 
 impl Verdicts {
     pub(super) fn of(claims: &[Claim], tested: &Tested) -> Self {
-        Self(
-            claims
-                .iter()
-                .map(|claim| (claim.clone(), Judgement::unviolated(claim.evidence(tested))))
-                .collect(),
-        )
+        let judged = |claim: &Claim| match claim.needs {
+            Needs::Safety(index) if tested.given_up.contains(&index) => {
+                (Claim { is_required: true, ..claim.clone() }, Judgement::Inconclusive(Doubt::Unfinished))
+            }
+            _ => (claim.clone(), Judgement::unviolated(claim.evidence(tested))),
+        };
+        Self(claims.iter().map(judged).collect())
     }
 
     /// Each claim's name with its verdict.

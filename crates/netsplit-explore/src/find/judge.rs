@@ -5,7 +5,7 @@ use netsplit_checkers::history::History;
 use netsplit_checkers::measures::Stale;
 use netsplit_checkers::search::Budget;
 use netsplit_checkers::verdict::{Consistency, Verdict};
-use netsplit_scenarios::assessment::{ClientHistory, Writes};
+use netsplit_scenarios::assessment::{ClientHistory, Writes, has_given_up};
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::document::expectation::{Claim, Expectation};
 use netsplit_scenarios::edit::code;
@@ -165,7 +165,13 @@ impl Judge {
             };
             match is_wanted.then(|| check_status(run, scenario, index)) {
                 Some(CheckStatus::Checked) if is_judged => self.tested.properties.extend([index]),
-                Some(CheckStatus::NotChecked(_)) => self.is_undecided = true,
+                Some(CheckStatus::NotChecked(_)) => {
+                    self.is_undecided = true;
+                    // A script says itself which runs its properties are about, and they need evidence from those.
+                    if !code::is_script(run) && has_given_up(run, scenario, index) {
+                        self.tested.given_up.insert(index);
+                    }
+                }
                 _ => {}
             }
         }

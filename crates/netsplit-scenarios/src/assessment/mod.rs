@@ -7,6 +7,7 @@
 //! | how much of it can be checked | [`Coverage`] |
 //! | which writes are lost | [`Writes`] |
 //! | whether a read is stale, or older than an earlier one | [`missed_write`], [`goes_back`] |
+//! | whether a property may have missed a violation | [`unchecked_property`] |
 //! | a whole run's properties, claims and writes, in slices | [`Assessment`] |
 
 mod clients;
@@ -22,5 +23,5 @@ pub use clients::ClientHistory;
 pub use coverage::Coverage;
 pub use incremental::{IncrementalCheck, is_lasting};
 pub use marks::{goes_back, missed_write};
-pub use whole::Assessment;
+pub use whole::{Assessment, has_given_up, unchecked_property};
 pub use writes::{Doubt, Writes, stored};

@@ -5,9 +5,13 @@ use std::collections::BTreeSet;
 use netsplit_checkers::evidence::{Doubt, Judgement};
 use netsplit_checkers::search::{Budget, Search};
 use netsplit_checkers::verdict::Consistency;
+use netsplit_sim::property::CheckStatus;
 use netsplit_sim::run::Run;
 
 use super::{ClientHistory, Writes};
+use crate::document::Scenario;
+use crate::registry::blind_spots::check_status;
+use crate::registry::{judge, source};
 
 /// The findings about the correctness of a run.
 pub struct Assessment {
@@ -55,4 +59,18 @@ impl Assessment {
         }
         false
     }
+}
+
+/// Whether a property has given up, so that a failure may have gone unnoticed. A liveness property gives up when the
+/// faults leave it nothing to promise. The properties of a built-in store only add detail to the check of its history.
+pub fn has_given_up(run: &dyn Run, scenario: &Scenario, property: u16) -> bool {
+    !run.facts().is_liveness(property)
+        && matches!(check_status(run, scenario, property), CheckStatus::NotChecked(_))
+        && (source::param(scenario).is_some() || judge::shown_claim(scenario).is_none())
+}
+
+/// The name of the first property that [has given up](has_given_up).
+pub fn unchecked_property(run: &dyn Run, scenario: &Scenario) -> Option<&'static str> {
+    let mut properties = (0..).zip(run.about().properties);
+    properties.find(|(index, _)| has_given_up(run, scenario, *index)).map(|(_, property)| property.name)
 }

@@ -103,7 +103,7 @@ impl<'a> Requirements<'a> {
         for (Part { operations, period, group, .. }, runs) in self.parts.iter().zip(own) {
             match group {
                 None => {
-                    scopes.push(Scope { operations: *operations, period: period.clone(), runs: vec![runs] })
+                    scopes.push(Scope { operations: *operations, period: period.clone(), runs: vec![runs] });
                 }
                 Some(group) => {
                     let words =

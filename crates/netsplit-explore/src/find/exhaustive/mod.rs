@@ -141,6 +141,7 @@ impl Exhaustive {
             answers: self.pass.system.answers,
             properties: safety.collect(),
             elections: 0,
+            ..Tested::default()
         });
         self.running.extend(&self.pass.system.cache.running_timers);
         self.fired.extend(&self.pass.system.cache.fired_timers);
