@@ -11,6 +11,7 @@
 //! | [`assessment`] | findings about a run, without words: its consistency, its lost writes and its stale reads |
 //! | [`open`] | validating a record, and starting its run |
 //! | [`faults`] | random faults, a crash during a broadcast, and a fault together with its end |
+//! | [`causes`] | the faults that a failure needs, found by replays |
 //! | [`measure`] | latency, goodput, outage and recovery, of one run and over seeds |
 //! | [`expect`] | checking a run against its expectations |
 //! | [`gallery`] | the bundled scenarios, their course order, and the search among them |
@@ -46,6 +47,7 @@
 #![warn(missing_docs)]
 
 pub mod assessment;
+pub mod causes;
 pub mod document;
 pub mod edit;
 mod encoding;

@@ -6,6 +6,7 @@
 //!
 //! A schedule of steps first loses the steps that it does not need, and then becomes a timed run with faults.
 
+use netsplit_scenarios::causes::chunks;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::registry::tolerance::FaultType;
 use netsplit_sim::time::SimTime;
@@ -16,7 +17,7 @@ use super::finding::Finding;
 use super::plan::Plan;
 use super::scheduler::{Method, Scheduler};
 use super::search::Search;
-use super::simpler::{Edit, chunks};
+use super::simpler::Edit;
 use super::steps::pace::Pace;
 use super::trial::Trial;
 

@@ -1,7 +1,6 @@
 //! The ways to make a run simpler. Each one strictly reduces something, so shrinking ends.
 
-use std::ops::Range;
-
+use netsplit_scenarios::causes::chunks;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::faults::whole_faults::{is_fault, whole_faults, whole_faults_of};
 use netsplit_sim::id::NodeId;
@@ -114,14 +113,6 @@ fn removals(finding: &Finding) -> Vec<Edit> {
     let mut faults = whole_faults_of(script, finding.record.scenario.has_map());
     faults.retain(|entries| finding.goal != Goal::NoProgress || is_fault(&script[entries[0]].what));
     chunks(faults.len()).map(|chunk| Edit::Remove(faults[chunk].concat())).collect()
-}
-
-/// The ranges that delta debugging removes from this many items: all, each half and so on, later ones first.
-pub(super) fn chunks(count: usize) -> impl Iterator<Item = Range<usize>> {
-    let sizes = std::iter::successors(Some(count), |size| (*size > 1).then(|| size.div_ceil(2)));
-    sizes
-        .filter(|size| *size > 0)
-        .flat_map(move |size| (1..=count).rev().step_by(size).map(move |end| end.saturating_sub(size)..end))
 }
 
 /// Makes single faults milder or shorter to tell.

@@ -1,0 +1,144 @@
+//! A failure in a form that can be looked for in another run.
+
+use netsplit_checkers::search::Budget;
+use netsplit_checkers::verdict::{Consistency, Verdict};
+use netsplit_sim::history::{Moment, OpRow, Operation};
+use netsplit_sim::id::NodeId;
+use netsplit_sim::run::Run;
+use netsplit_sim::time::{SimDuration, SimTime};
+
+use super::Unchecked;
+use crate::assessment::{ClientHistory, Coverage, Writes, missed_write};
+use crate::pausing::pause;
+
+/// The steps of a checker between two pauses.
+const CHECKED_AT_ONCE: u64 = 500;
+
+/// One attempt of a client. Its step and its row differ from run to run, but what it asks and when do not.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Request {
+    /// Who asks.
+    pub client: NodeId,
+    /// For what.
+    pub operation: Operation,
+    wanted: SimTime,
+    /// The number of equal requests before it, as when it is a retry.
+    attempt: usize,
+}
+
+impl Request {
+    /// That of a row of a run's history.
+    pub fn of(run: &dyn Run, row: &OpRow) -> Self {
+        let first =
+            Self { client: row.client, operation: row.operation, wanted: wanted(run, row), attempt: 0 };
+        let attempt = first.attempts(run).take_while(|it| it.invoked < row.invoked).count();
+        Self { attempt, ..first }
+    }
+
+    /// Its row, if the run has sent it.
+    pub fn find(self, run: &dyn Run) -> Option<&OpRow> {
+        self.attempts(run).nth(self.attempt)
+    }
+
+    fn attempts(self, run: &dyn Run) -> impl Iterator<Item = &OpRow> {
+        run.history().iter().filter(move |row| {
+            (row.client, row.operation) == (self.client, self.operation) && wanted(run, row) == self.wanted
+        })
+    }
+}
+
+/// When a request arrived at its client, which may have been busy then.
+pub(super) fn wanted(run: &dyn Run, row: &OpRow) -> SimTime {
+    let deferred = run.deferred();
+    let place = deferred.binary_search_by_key(&row.invoked.step, |it| it.invoked);
+    place.map_or(row.invoked.time, |place| deferred[place].wanted)
+}
+
+/// What has gone wrong.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Failure {
+    /// The property with this name is violated.
+    Property(String),
+    /// This request is among those that break a consistency model.
+    Inconsistent(Consistency, Request),
+    /// This read is stale.
+    Stale(Request),
+    /// This write is lost.
+    Lost(Request),
+    /// This request is refused, or has no answer.
+    Unserved(Request),
+    /// This request is not served within this time.
+    Late(Request, SimDuration),
+}
+
+impl Failure {
+    /// The request that it is about.
+    pub fn request(&self) -> Option<Request> {
+        match self {
+            Self::Property(_) => None,
+            Self::Inconsistent(_, it)
+            | Self::Stale(it)
+            | Self::Lost(it)
+            | Self::Unserved(it)
+            | Self::Late(it, _) => Some(*it),
+        }
+    }
+
+    /// When it has happened; `None` if it is a state at the cursor, which may yet change.
+    pub(super) fn event(&self, run: &dyn Run) -> Option<Moment> {
+        match self {
+            Self::Property(name) => violation(run, name),
+            Self::Lost(_) => None,
+            _ => Some(self.request()?.find(run)?.returned_by(run.step())?.0),
+        }
+    }
+
+    /// Nothing after this moment can have caused it.
+    pub fn moment(&self, run: &dyn Run) -> Moment {
+        self.event(run).unwrap_or(Moment { step: run.step(), time: run.now() })
+    }
+
+    /// Whether a run has it, up to its cursor.
+    pub(super) async fn is_in(&self, run: &dyn Run) -> Result<bool, Unchecked> {
+        let row = self.request().and_then(|request| request.find(run));
+        let is_it =
+            |other: usize| row.is_some_and(|row| row.invoked == Coverage::of(run).rows[other].invoked);
+        Ok(match self {
+            Self::Property(name) => violation(run, name).is_some(),
+            Self::Stale(_) => row.is_some_and(|row| missed_write(run, row).is_some()),
+            Self::Lost(_) => Writes::of(run).lost().any(|(lost, _)| is_it(lost)),
+            Self::Unserved(_) => row.is_some_and(|row| served_after(run, row).is_none()),
+            Self::Late(_, limit) => {
+                row.is_some_and(|row| served_after(run, row).is_none_or(|took| took > *limit))
+            }
+            Self::Inconsistent(claim, _) => match verdict(run, *claim).await? {
+                Verdict::Violation(witness) => {
+                    witness.rows.iter().chain([&witness.stuck]).copied().any(is_it)
+                }
+                Verdict::Unknown(_) => return Err(Unchecked::TooLong),
+                Verdict::Ok(_) => false,
+            },
+        })
+    }
+}
+
+/// How long a request has taken, if it has succeeded.
+pub fn served_after(run: &dyn Run, row: &OpRow) -> Option<SimDuration> {
+    let (end, outcome) = row.returned_by(run.step())?;
+    (!outcome.is_failure(row.operation.function)).then(|| end.time.since(wanted(run, row)))
+}
+
+fn violation(run: &dyn Run, name: &str) -> Option<Moment> {
+    let is_it = |property: u16| run.about().properties[usize::from(property)].name == name;
+    run.violations().iter().find(|(_, it)| is_it(it.property)).map(|(moment, _)| *moment)
+}
+
+async fn verdict(run: &dyn Run, claim: Consistency) -> Result<Verdict, Unchecked> {
+    let mut search = ClientHistory::of(run).ok_or(Unchecked::TooLong)?.begin(claim, Budget::USUAL);
+    loop {
+        match search.run(CHECKED_AT_ONCE) {
+            Some(verdict) => return Ok(verdict),
+            None => pause().await,
+        }
+    }
+}

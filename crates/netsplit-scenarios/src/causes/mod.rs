@@ -1,0 +1,107 @@
+//! Which faults a failure needs. Runs are deterministic, so nothing is guessed: a fault is removed, and the run replayed.
+//!
+//! | what | module |
+//! |---|---|
+//! | what "the same failure" means in another run | `failure` |
+//! | what can be removed | `suspects` |
+//! | the run with some of those, and the recorded requests | `replays` |
+
+mod failure;
+mod replays;
+mod suspects;
+
+use std::ops::Range;
+
+use netsplit_sim::run::Run;
+
+use crate::document::Scenario;
+use crate::document::run_record::RunRecord;
+pub use failure::{Failure, Request, served_after};
+use replays::Replays;
+pub use suspects::{Origin, Suspect, suspects};
+
+/// What replays have shown about a failure.
+pub struct Diagnosis {
+    /// With these alone the failure still happens, and none of them can be left out.
+    pub causes: Vec<Suspect>,
+    /// The others.
+    pub harmless: Vec<Suspect>,
+    /// The run without one of the causes, unless the other faults would stand in for each.
+    pub without: Option<Counterfactual>,
+    /// If there is no cause: the parameters with whose default value the failure does not happen.
+    pub settings: Vec<&'static str>,
+}
+
+/// A run that lacks one cause, and does not fail.
+pub struct Counterfactual {
+    /// That cause.
+    pub cause: Suspect,
+    /// The run as data.
+    pub record: RunRecord,
+    /// The run, a little after the time of the failure.
+    pub run: Box<dyn Run>,
+}
+
+/// Why the causes are not known.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unchecked {
+    /// A replay of the recorded requests does not fail, even with all faults.
+    NotReproduced,
+    /// The replays would take too long.
+    TooLong,
+}
+
+/// Finds the causes of a failure up to the cursor. If the suspects that pass `is_preferred` suffice, the causes are among
+/// them. `progress` is told the share of the work that is done.
+pub async fn diagnose(
+    run: &dyn Run,
+    scenario: &Scenario,
+    failure: &Failure,
+    is_preferred: &dyn Fn(&Suspect) -> bool,
+    progress: &dyn Fn(f64),
+) -> Result<Diagnosis, Unchecked> {
+    let all = suspects(run, scenario, failure.moment(run).step);
+    let mut replays = Replays::new(run, scenario, failure, &all, progress)?;
+    let mut kept = Vec::from_iter(0..all.len());
+    if !replays.fails_with(&kept).await? {
+        return Err(Unchecked::NotReproduced);
+    }
+    let preferred = Vec::from_iter(kept.iter().copied().filter(|it| is_preferred(&all[*it])));
+    if replays.fails_with(&preferred).await? {
+        kept = preferred;
+    }
+    // A fault may be needed only to undo another, so a removal is a reason to try the others again.
+    let mut before = usize::MAX;
+    while kept.len() < std::mem::replace(&mut before, kept.len()) {
+        // Preferred faults that do not suffice may merely have been in the way, so they are questioned first.
+        for preference in [true, false] {
+            let group =
+                Vec::from_iter(kept.iter().copied().filter(|it| is_preferred(&all[*it]) == preference));
+            for chunk in chunks(group.len()) {
+                let rest =
+                    Vec::from_iter(kept.iter().copied().filter(|it| !group[chunk.clone()].contains(it)));
+                if replays.fails_with(&rest).await? {
+                    kept = rest;
+                }
+            }
+        }
+    }
+    let (first, later): (Vec<_>, Vec<_>) = kept.iter().rev().partition(|it| is_preferred(&all[**it]));
+    // The causes stand even if there is no time left for these two.
+    let without = replays.without_one_of(&[first, later].concat()).await.unwrap_or_default();
+    let settings =
+        if kept.is_empty() { replays.decisive_settings().await.unwrap_or_default() } else { Vec::new() };
+    let those = |are_kept| {
+        (0..).zip(&all).filter(|(it, _)| kept.contains(it) == are_kept).map(|(_, it)| it.clone()).collect()
+    };
+    Ok(Diagnosis { causes: those(true), harmless: those(false), without, settings })
+}
+
+/// The ranges that delta debugging (Zeller and Hildebrandt 2002) removes from this many items: all, each half and so on,
+/// later ones first.
+pub fn chunks(count: usize) -> impl Iterator<Item = Range<usize>> {
+    let sizes = std::iter::successors(Some(count), |size| (*size > 1).then(|| size.div_ceil(2)));
+    sizes
+        .filter(|size| *size > 0)
+        .flat_map(move |size| (1..=count).rev().step_by(size).map(move |end| end.saturating_sub(size)..end))
+}
