@@ -1,5 +1,6 @@
 //! The explanation of a write that a cut-off leader has appended, and discards after the heal.
 
+use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::gallery;
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::subject::Subject;
@@ -16,8 +17,9 @@ const DISCARD: [&str; 4] = ["to its log", "The wall stops", "too few to commit i
 
 /// A run in which a wall cuts the leader and one follower off, with or without the clients. That leader has just
 /// appended a write, whose invocation is the subject.
-fn appended_behind_wall(path: &str, at_ms: u64, cuts_clients: bool) -> (Box<dyn Run>, Subject) {
-    let mut run = open(&gallery::find(path).unwrap().record().unwrap()).unwrap();
+fn appended_behind_wall(path: &str, at_ms: u64, cuts_clients: bool) -> (Box<dyn Run>, Scenario, Subject) {
+    let record = gallery::find(path).unwrap().record().unwrap();
+    let mut run = open(&record).unwrap();
     run.seek(SimTime::from_millis(at_ms)).unwrap();
     let leader = run.topology().servers().find(|id| run.facts().is_leader(run.node(*id).role)).unwrap();
     let follower = run.topology().servers().filter(|id| *id != leader).max().unwrap();
@@ -36,17 +38,17 @@ fn appended_behind_wall(path: &str, at_ms: u64, cuts_clients: bool) -> (Box<dyn 
     }
     let (_, write) = run.state_facts().server(leader, &run.node(leader)).operations.pop().unwrap();
     let invoked = run.history().iter().rfind(|row| row.operation == write).unwrap().invoked.step;
-    (run, Subject::Request(invoked))
+    (run, record.scenario, Subject::Request(invoked))
 }
 
 fn go_on(run: &mut dyn Run) {
     run.seek(run.now() + SimDuration::from_millis(1_800)).unwrap();
 }
 
-fn after_heal(name: &str, run: &mut dyn Run, subject: &Subject) -> Explanation {
+fn after_heal(name: &str, run: &mut dyn Run, scenario: &Scenario, subject: &Subject) -> Explanation {
     run.intervene(Intervention::RemoveWall(WallId(1))).unwrap();
     go_on(run);
-    checked(name, run, subject)
+    checked(name, run, scenario, subject)
 }
 
 fn outcome(run: &dyn Run, subject: &Subject) -> Outcome {
@@ -56,23 +58,23 @@ fn outcome(run: &dyn Run, subject: &Subject) -> Outcome {
 
 #[test]
 fn a_write_that_succeeds_on_a_retry_has_its_discarded_entry() {
-    let (mut run, subject) = appended_behind_wall("raft/minority-leader", 990, false);
+    let (mut run, scenario, subject) = appended_behind_wall("raft/minority-leader", 990, false);
     go_on(&mut *run);
     assert!(matches!(outcome(&*run, &subject), Outcome::Ok(_)));
-    let before = checked("request before the heal", &*run, &subject);
+    let before = checked("request before the heal", &*run, &scenario, &subject);
     assert_tells(&before, &DISCARD[..3]);
     assert!(!before.story.description().contains("discard"), "nothing is discarded yet");
-    let after = after_heal("request retried", &mut *run, &subject);
+    let after = after_heal("request retried", &mut *run, &scenario, &subject);
     assert_tells(&after, &DISCARD);
     assert_tells(&after, &["again, to", "3 of 5 servers", "takes effect"]);
 }
 
 #[test]
 fn a_write_whose_client_gave_up_before_the_heal_ends_with_the_discard() {
-    let (mut run, subject) = appended_behind_wall("raft/lab", 1_200, true);
+    let (mut run, scenario, subject) = appended_behind_wall("raft/lab", 1_200, true);
     go_on(&mut *run);
     assert_eq!(outcome(&*run, &subject), Outcome::Info);
-    let explanation = after_heal("request given up", &mut *run, &subject);
+    let explanation = after_heal("request given up", &mut *run, &scenario, &subject);
     assert_tells(&explanation, &DISCARD);
     let last = &explanation.sentences.last().unwrap().text;
     assert!(last.ends_with("discards it."), "{last}");
@@ -80,12 +82,12 @@ fn a_write_whose_client_gave_up_before_the_heal_ends_with_the_discard() {
 
 #[test]
 fn a_heal_during_the_election_is_told_before_its_result() {
-    let (mut run, subject) = appended_behind_wall("raft/lab", 1_200, true);
+    let (mut run, scenario, subject) = appended_behind_wall("raft/lab", 1_200, true);
     let is_candidate = |run: &dyn Run, id| run.facts().is_candidate(run.node(id).role);
     while !run.topology().servers().any(|id| is_candidate(&*run, id)) {
         run.step_forward().unwrap();
     }
-    let explanation = after_heal("request healed early", &mut *run, &subject);
+    let explanation = after_heal("request healed early", &mut *run, &scenario, &subject);
     let text = String::from_iter(explanation.sentences.iter().map(|it| it.text.as_str()));
     let places = ["The wall is removed", "becomes leader"].map(|words| text.find(words).expect(&text));
     assert!(places.is_sorted(), "{text}");

@@ -5,6 +5,7 @@ use std::path::Path;
 use std::{env, fs};
 
 use netsplit_explore::find::{Options, Search};
+use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::gallery::{self, labs::LABS};
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::subject::Subject;
@@ -30,9 +31,9 @@ fn events(story: &Story) -> impl Iterator<Item = &Event> {
 }
 
 /// Checks the explanation of a subject at the cursor.
-pub(super) fn checked(name: &str, run: &dyn Run, subject: &Subject) -> Explanation {
+pub(super) fn checked(name: &str, run: &dyn Run, scenario: &Scenario, subject: &Subject) -> Explanation {
     let explanation =
-        Explanation::of(run, subject, run.step()).unwrap_or_else(|error| panic!("{name}: {error}"));
+        Explanation::of(run, scenario, subject, run.step()).unwrap_or_else(|error| panic!("{name}: {error}"));
     let story = &explanation.story;
     let context = format!("{name}\n{}\n{}", explanation.title, story.description());
     if let Ok(folder) = env::var("NETSPLIT_PICTURES") {
@@ -163,7 +164,12 @@ fn to_end(record: &netsplit_scenarios::document::run_record::RunRecord) -> Box<d
 pub(super) fn of_gallery(path: &str) -> Explanation {
     let record = gallery::find(path).unwrap().record().unwrap();
     let run = to_end(&record);
-    checked(path, &*run, &usual_subject(&*run, &record.scenario, &Summary::of(&*run, &record)).unwrap())
+    checked(
+        path,
+        &*run,
+        &record.scenario,
+        &usual_subject(&*run, &record.scenario, &Summary::of(&*run, &record)).unwrap(),
+    )
 }
 
 pub(super) fn assert_tells(explanation: &Explanation, parts: &[&str]) {
@@ -184,7 +190,7 @@ fn every_failing_run_of_the_gallery_is_explained_in_few_arrows() {
         let record = item.record().unwrap();
         let run = record.scenario.extension.map.is_none().then(|| to_end(&record))?;
         let subject = usual_subject(&*run, &record.scenario, &Summary::of(&*run, &record))?;
-        Some(checked(item.path, &*run, &subject).story.messages.len())
+        Some(checked(item.path, &*run, &record.scenario, &subject).story.messages.len())
     });
     let mut arrows: Vec<_> = explained.collect();
     arrows.sort_unstable();
@@ -206,8 +212,14 @@ fn every_flaw_is_named_where_it_has_acted() {
         while !shrink.advance(10_000) {}
         let mut run = open(&shrink.best().record).unwrap();
         run.seek_step(Step(shrink.best().step)).unwrap();
-        let text =
-            checked(&format!("flaw {flaw} {seed}"), &*run, &shrink.best().subject()).story.description();
+        let text = checked(
+            &format!("flaw {flaw} {seed}"),
+            &*run,
+            &shrink.best().record.scenario,
+            &shrink.best().subject(),
+        )
+        .story
+        .description();
         assert!(text.contains("Because of its flaw"), "{flaw}, seed {seed}:\n{text}");
     });
 }
@@ -240,9 +252,9 @@ fn random_walls_and_crashes_in_the_labs_are_explained() {
         }
         go_on(&mut *run, &mut random);
         let any = &run.history()[random.next_u64() as usize % run.history().len()];
-        checked(&format!("request {seed}"), &*run, &Subject::Request(any.invoked.step));
+        checked(&format!("request {seed}"), &*run, &record.scenario, &Subject::Request(any.invoked.step));
         let subject = usual_subject(&*run, &record.scenario, &Summary::of(&*run, &record));
-        subject.map(|subject| checked(&format!("lab {seed}"), &*run, &subject)).is_some()
+        subject.map(|subject| checked(&format!("lab {seed}"), &*run, &record.scenario, &subject)).is_some()
     });
     assert!(failing.count() >= 20);
 }
@@ -252,13 +264,17 @@ fn a_stale_read_has_the_election_the_write_and_the_missing_update() {
     let record = gallery::find("raft/stale-local-read").unwrap().record().unwrap();
     let mut run = to_end(&record);
     let subject = usual_subject(&*run, &record.scenario, &Summary::of(&*run, &record)).unwrap();
-    let explanation = checked("stale", &*run, &subject);
+    let explanation = checked("stale", &*run, &record.scenario, &subject);
     let text = explanation.story.description();
     for part in ["3 of 5 votes", "3 of 5 servers", "The wall stops", "two leaders", "the read is stale"] {
         assert!(text.contains(part), "{part}: {text}");
     }
     run.limit(Limits { log_bytes: 1, ..Limits::default() });
-    assert_eq!(Explanation::of(&*run, &subject, run.step()), Ok(explanation), "evicted events are replayed");
+    assert_eq!(
+        Explanation::of(&*run, &record.scenario, &subject, run.step()),
+        Ok(explanation),
+        "evicted events are replayed"
+    );
     run.seek(SimTime::from_millis(100)).unwrap();
-    assert_eq!(Explanation::of(&*run, &subject, run.step()), Err(Unexplained::Nothing));
+    assert_eq!(Explanation::of(&*run, &record.scenario, &subject, run.step()), Err(Unexplained::Nothing));
 }

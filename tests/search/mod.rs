@@ -1,6 +1,7 @@
 //! The search finds known bugs, and nothing else.
 
 mod bugs;
+mod causes;
 mod classic_bugs;
 mod differential;
 mod discard_explanations;

@@ -29,7 +29,10 @@ fn a_wrong_solution_is_explained_by_its_deciding_event() {
         let failure = grade(&exercise, &fs::read_to_string(file).unwrap(), 1).failure.expect(name);
         let mut run = open(&failure.record).unwrap();
         run.seek_step(Step(failure.step)).unwrap();
-        assert_tells(&checked(&format!("wrong {name}"), &*run, &failure.subject()), parts);
+        assert_tells(
+            &checked(&format!("wrong {name}"), &*run, &failure.record.scenario, &failure.subject()),
+            parts,
+        );
     });
 }
 

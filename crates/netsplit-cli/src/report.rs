@@ -10,7 +10,7 @@ use netsplit_scenarios::sequence::LineResult;
 use netsplit_sim::describe::graph::JobCounts;
 use netsplit_sim::event::Event;
 use netsplit_sim::run::Run;
-use netsplit_view::explanation::{Explanation, subject_of};
+use netsplit_view::explanation::{Explanation, Unexplained, usual_subject};
 use netsplit_view::format;
 use netsplit_view::summary::{Status, Summary};
 use netsplit_view::text::sentence;
@@ -71,8 +71,9 @@ impl Report<'_> {
         }
         outcome::write_servers(self.run, out)?;
         summary::write(self.summary, out)?;
-        if self.lines.is_none() {
-            self.explanation(out)?;
+        if let Some(explanation) = self.explanation() {
+            writeln!(out)?;
+            crate::explanation::write(&explanation, out)?;
         }
         self.expectations(out)?;
         if let Some(lines) = self.lines {
@@ -101,6 +102,7 @@ impl Report<'_> {
             "outage": summary::outage(run),
             "requests": summary::requests(summary.requests),
             "caveats": Vec::from_iter(summary.caveats.iter().flat_map(|it| &it.findings).map(summary::finding)),
+            "explanation": self.explanation().and_then(Result::ok).map(|it| crate::explanation::json(&it, record)),
             "expectations": Vec::from_iter(self.checked.iter().map(Checked::json)),
         });
         outcome::add_json(run, &mut report);
@@ -128,15 +130,11 @@ impl Report<'_> {
         writeln!(out, "digest {}", run.digest())
     }
 
-    /// Explains the first red verdict, if there is one.
-    fn explanation(&self, out: &mut dyn Write) -> io::Result<()> {
+    /// Explains the first red verdict, or else the longest outage. The lines of a sequence tell their own story.
+    fn explanation(&self) -> Option<Result<Explanation, Unexplained>> {
         let scenario = &self.opened.record.scenario;
-        let Some(subject) = self.summary.answers().find_map(|it| subject_of(self.run, scenario, &it.verdict))
-        else {
-            return Ok(());
-        };
-        writeln!(out)?;
-        crate::explanation::write(&Explanation::of(self.run, &subject, self.run.step()), out)
+        let subject = usual_subject(self.run, scenario, self.summary).filter(|_| self.lines.is_none())?;
+        Some(Explanation::of(self.run, scenario, &subject, self.run.step()))
     }
 
     fn expectations(&self, out: &mut dyn Write) -> io::Result<()> {

@@ -192,7 +192,7 @@ fn why(arguments: &PictureArguments, opened: &mut Opened) -> Result<String> {
             run.now()
         );
     };
-    let explanation = Explanation::of(&*run, &subject, run.step())?;
+    let explanation = Explanation::of(&*run, &opened.record.scenario, &subject, run.step())?;
     let link = (!arguments.no_caption).then(|| address(arguments, opened, &*run));
     let sheet =
         Sheet::of_explanation(&explanation, arguments.size.map_or(PRINT_WIDTH, |size| size.width), link);

@@ -268,3 +268,13 @@ fn a_short_fault_between_two_requests_hides_no_long_outage() {
     assert_says(0, "is met", &ask("6s"), &seldom);
     assert_says(1, "inconclusive", &ask("100ms").replace("--pause", "--seed 1 --pause"), &seldom);
 }
+
+#[test]
+fn the_causes_of_a_failure_point_into_the_scenario() {
+    let mut scenario = unread_loss();
+    scenario["clocks"] = json!([{ "node": "n3", "offset": "1ms" }, { "node": "n2", "offset": "-5s" }]);
+    let report: Value = serde_json::from_str(&call("run --json", &scenario.to_string()).out).unwrap();
+    assert_eq!(report["explanation"]["causes"], json!(["/clocks/1"]));
+    assert_eq!(report["explanation"]["flaws"], json!([]));
+    assert_eq!(report["explanation"]["sentences"][0], "n2's clock is 5.000 s behind.");
+}

@@ -7,6 +7,7 @@ use netsplit_checkers::search::Budget;
 use netsplit_checkers::verdict::{Consistency, Reason};
 use netsplit_checkers::words;
 use netsplit_scenarios::assessment::{ClientHistory, Coverage, Writes, missed_write};
+use netsplit_scenarios::causes::{Failure, Request};
 use netsplit_scenarios::pausing::pause;
 use netsplit_sim::history::{OpRow, Outcome};
 use netsplit_sim::id::{NodeId, Step};
@@ -41,6 +42,7 @@ impl Case {
 
     pub(super) async fn stale_read(&mut self, read: &OpRow, write: &OpRow) -> Result<Outline, Unexplained> {
         let (end, _) = read.returned_by(self.end).ok_or(Unexplained::Nothing)?;
+        self.is_about(read, Failure::Stale);
         let guarantee = self.session_guarantee(read, write);
         self.record_around(&[write], end.step).await?;
         let (client, old, new) = (read.client, self.result(read), self.value(write));
@@ -74,7 +76,7 @@ impl Case {
         conclusion.say(say!("So the read is stale: it returns {old} instead of {new}.", old, new));
         conclusion.sentences.extend(guarantee);
         conclusion.marks.push((end.step, client, Change::Mark(TextStyle::Alarm.of(say!("stale")))));
-        self.conclude(&mut outline, conclusion);
+        outline.scenes.push(conclusion);
         Ok(outline)
     }
 
@@ -94,16 +96,6 @@ impl Case {
         })
     }
 
-    /// Adds the last scene, and before it the clocks and the flaw that have played a part.
-    pub(super) fn conclude(&self, outline: &mut Outline, conclusion: Scene) {
-        outline.scenes.push(conclusion);
-        let mut causes = self.wrong_clocks(&outline.scenes);
-        causes.extend(self.flaw(&outline.scenes));
-        outline.is_partial &= causes.is_empty();
-        let conclusion = outline.scenes.len() - 1;
-        outline.scenes.splice(conclusion..conclusion, causes);
-    }
-
     /// Why the servers that have taken part in a read did not have a write.
     fn missed_by(&self, read: &Served, write: &OpRow, copies: &[ValueCopy]) -> Vec<Scene> {
         let value = self.value(write);
@@ -119,6 +111,10 @@ impl Case {
         for (server, by) in asked {
             match copies.iter().rfind(|copy| copy.server == server && copy.stored <= by) {
                 Some(copy) if let Some(step) = copy.destroyed.filter(|step| *step <= by) => {
+                    scenes.push(self.destruction(server, step, &value));
+                }
+                // A server that restarts without its disk has no entry left, not even a committed one.
+                Some(copy) if let Some(step) = self.disk_loss(server, copy.stored..=by) => {
                     scenes.push(self.destruction(server, step, &value));
                 }
                 Some(copy) if self.run.facts().log().is_some() => {
@@ -212,8 +208,12 @@ impl Case {
         let witness = verdict.witness().ok_or(Unexplained::Nothing)?;
         let all = Coverage::of(&*self.run).rows;
         let stuck = all[witness.stuck].clone();
+        let missed = missed_write(&*self.run, &stuck);
+        if missed.is_none() || !forbids_stale_reads {
+            self.failure = Some(Failure::Inconsistent(claim, Request::of(&*self.run, &stuck)));
+        }
         // A read is called stale only if it has that mark everywhere.
-        if let Some(write) = missed_write(&*self.run, &stuck) {
+        if let Some(write) = missed {
             let proven = match witness.reasons.first() {
                 Some(Reason::Missed { read, missed, .. }) if *read == witness.stuck => Some(&all[*missed]),
                 _ => None,
@@ -269,7 +269,7 @@ impl Case {
         }
         let mut conclusion = Scene { wrong: Some(stuck.invoked.step), at: end, ..self.in_brief(stuck) };
         conclusion.sentences.extend(reasons);
-        self.conclude(&mut outline, conclusion);
+        outline.scenes.push(conclusion);
         Ok(outline)
     }
 
@@ -288,6 +288,9 @@ impl Case {
             Fate::Lost { stands: Some(other) } | Fate::LostATie { to: other } => Some(rows[other].clone()),
             _ => None,
         };
+        if fate.is_loss() {
+            self.is_about(&write, Failure::Lost);
+        }
         self.record_around(&[&write], self.end).await?;
         let (value, copies) = (self.value(&write), self.copies(&write).await?);
         let mut outline = Outline { key: Some(write.operation.key), ..Outline::default() };
@@ -314,7 +317,7 @@ impl Case {
         conclusion
             .sentences
             .extend(winner.map(|winner| say!("The servers keep {value}.", value = self.value(&winner))));
-        self.conclude(&mut outline, conclusion);
+        outline.scenes.push(conclusion);
         Ok(outline)
     }
 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_scenarios::causes::{Failure, Request, served_after};
 use netsplit_scenarios::edit::code;
 use netsplit_scenarios::pausing::pause;
 use netsplit_scenarios::subject::Subject;
@@ -10,11 +11,12 @@ use netsplit_sim::history::OpRow;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::note::Note;
 use netsplit_sim::run::{self, Run, Stopped};
+use netsplit_sim::time::SimDuration;
 
 use super::scene::{Outline, Scene};
 use super::subjects::request_of_outage;
 use super::tape::Tape;
-use super::{Progress, Unexplained};
+use super::{BEFORE_REPLAYS, Progress, Unexplained};
 use crate::format;
 use crate::history::served;
 
@@ -30,6 +32,10 @@ pub(super) struct Case {
     pub(super) tape: Tape,
     /// Nothing later is known.
     pub(super) end: Step,
+    /// What the outline is about, if that is a failure.
+    pub(super) failure: Option<Failure>,
+    /// The entries of the fault schedule that the failure does not need. They are drawn, but not named.
+    pub(super) harmless: BTreeSet<usize>,
     /// The steps that have invoked a request, ascending.
     invocations: Vec<Step>,
     progress: Progress,
@@ -37,7 +43,15 @@ pub(super) struct Case {
 
 impl Case {
     pub(super) async fn open(run: Box<dyn Run>, end: Step, progress: Progress) -> Result<Self, Stopped> {
-        let mut case = Self { run, tape: Tape::default(), end, invocations: Vec::new(), progress };
+        let mut case = Self {
+            run,
+            tape: Tape::default(),
+            end,
+            failure: None,
+            harmless: BTreeSet::new(),
+            invocations: Vec::new(),
+            progress,
+        };
         case.go(end).await?;
         case.invocations = case.run.history().iter().map(|row| row.invoked.step).collect();
         Ok(case)
@@ -45,6 +59,12 @@ impl Case {
 
     /// Chooses the scenes. The cursor must be at the end.
     pub(super) async fn outline(&mut self, subject: &Subject) -> Result<Outline, Unexplained> {
+        let mut outline = self.scenes_of(subject).await?;
+        self.tell_all_tampering(&mut outline.scenes);
+        Ok(outline)
+    }
+
+    async fn scenes_of(&mut self, subject: &Subject) -> Result<Outline, Unexplained> {
         let request = match subject {
             Subject::Property(name) => return self.violation(name).await,
             Subject::Inconsistency(claim) => return self.inconsistency(*claim).await,
@@ -55,7 +75,16 @@ impl Case {
             Subject::Outage => request_of_outage(&*self.run),
         };
         let request = request.cloned().ok_or(Unexplained::Nothing)?;
+        // An outage that has only delayed a request is gone if the wait is no more than half as long.
+        if let Some(took) = served_after(&*self.run, &request).filter(|_| *subject == Subject::Outage) {
+            self.is_about(&request, |it| Failure::Late(it, SimDuration(took.0 / 2)));
+        }
         self.request(&request).await
+    }
+
+    /// Notes that the outline is about the failure of a request, unless it is about one already. The cursor must be at the end.
+    pub(super) fn is_about(&mut self, row: &OpRow, failure: impl FnOnce(Request) -> Failure) {
+        self.failure.get_or_insert_with(|| failure(Request::of(&*self.run, row)));
     }
 
     /// Moves the cursor to just after a step.
@@ -81,7 +110,8 @@ impl Case {
             }
             self.tape.add(&*self.run, step, self.invocations.binary_search(&step).is_ok());
             if step.0 % if is_evicted { REPLAYED_AT_ONCE.into() } else { COPIED_AT_ONCE } == 0 {
-                self.progress.set((step.0 - first.0) as f64 / (last.0 - first.0 + 1) as f64);
+                let share = (step.0 - first.0) as f64 / (last.0 - first.0 + 1) as f64;
+                self.progress.set(self.progress.get().max(BEFORE_REPLAYS * share));
                 pause().await;
             }
         }

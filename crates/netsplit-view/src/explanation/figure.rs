@@ -87,7 +87,15 @@ impl Case {
         };
         let sentences =
             scenes.iter().map(|scene| Sentence { text: self.text(scene), moment: self.moment(scene.at) });
-        Ok(Explanation { title: named(&*self.run, outline.title), sentences: sentences.collect(), story })
+        let title = named(&*self.run, outline.title);
+        Ok(Explanation {
+            title,
+            sentences: sentences.collect(),
+            story,
+            causes: None,
+            what_if: None,
+            remarks: Vec::new(),
+        })
     }
 
     fn text(&self, scene: &Scene) -> String {
@@ -135,8 +143,6 @@ impl Case {
         }
         conclusion.at = scenes.iter().map(|scene| scene.at).fold(conclusion.at, Step::max);
         scenes.push(conclusion);
-        let mut drawn = BTreeSet::new();
-        scenes.iter_mut().for_each(|scene| self.tell_tampering(scene, &mut drawn));
         while owners(&scenes).len() > MOST_ARROWS && self.fold(&mut scenes) {}
         scenes
     }

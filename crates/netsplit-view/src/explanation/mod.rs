@@ -9,6 +9,7 @@
 //! | who has held a written value | `copies` |
 //! | the scenes of each subject | `requests`, `discards`, `anomalies`, `properties` |
 //! | those of a script's property | `scripts` and `deadlines`, with `fields`, `attempts` and `timers` |
+//! | the [causes](netsplit_scenarios::causes) that replays have found, in words | `blame` |
 //! | the labels and the boxes, from a second replay | `states` |
 //! | from scenes to the story of a [diagram](crate::diagram) | `figure`, with `lanes` |
 //!
@@ -17,6 +18,7 @@
 
 mod anomalies;
 mod attempts;
+mod blame;
 mod case;
 mod copies;
 mod deadlines;
@@ -40,6 +42,9 @@ use std::fmt;
 use std::future::poll_fn;
 use std::rc::Rc;
 
+use netsplit_scenarios::causes::{Diagnosis, Origin, Suspect, diagnose, suspects};
+use netsplit_scenarios::document::Scenario;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::edit::code;
 use netsplit_scenarios::pausing;
 use netsplit_scenarios::subject::Subject;
@@ -50,7 +55,9 @@ use netsplit_sim::run::{Run, Stopped};
 use netsplit_words::say;
 
 use crate::diagram::Story;
+use crate::stage::graph::named;
 use case::Case;
+use obstacles::latest;
 pub use subjects::{subject_of, usual_subject};
 
 /// The answer to "Why?".
@@ -62,6 +69,21 @@ pub struct Explanation {
     pub sentences: Vec<Sentence>,
     /// The diagram, which has the sentences too. That of a service map has no lanes.
     pub story: Story,
+    /// The faults and flaws that the failure needs, which the sentences name. `None` unless replays have checked that.
+    pub causes: Option<Vec<Origin>>,
+    /// What happens without one of them.
+    pub what_if: Option<WhatIf>,
+    /// What else the replays have shown, or have not checked.
+    pub remarks: Vec<String>,
+}
+
+/// The run without one cause.
+#[derive(Clone, Debug, PartialEq)]
+pub struct WhatIf {
+    /// `Without the wall, c2 reads C.`
+    pub text: String,
+    /// That run.
+    pub record: Box<RunRecord>,
 }
 
 /// One numbered step of an explanation.
@@ -102,15 +124,25 @@ impl From<Stopped> for Unexplained {
 /// The share of the work that is done, from zero to one.
 pub type Progress = Rc<Cell<f64>>;
 
+/// The share of it that is done before the replays begin.
+const BEFORE_REPLAYS: f64 = 0.2;
+
 impl Explanation {
-    /// Explains what has happened up to a step. This replays parts of the run, which can take a second.
-    pub fn of(run: &dyn Run, subject: &Subject, end: Step) -> Result<Self, Unexplained> {
-        pausing::finish(Self::with_pauses(run.fork(), subject.clone(), end, Progress::default()))
+    /// Explains what has happened in a run of a scenario up to a step. This replays it, which can take seconds.
+    pub fn of(run: &dyn Run, scenario: &Scenario, subject: &Subject, end: Step) -> Result<Self, Unexplained> {
+        pausing::finish(Self::with_pauses(
+            run.fork(),
+            scenario.clone(),
+            subject.clone(),
+            end,
+            Progress::default(),
+        ))
     }
 
     /// The same in small pieces, for the page.
     pub async fn with_pauses(
         run: Box<dyn Run>,
+        scenario: Scenario,
         subject: Subject,
         end: Step,
         progress: Progress,
@@ -118,11 +150,59 @@ impl Explanation {
         // A script's fields and messages have numbers, and so must all that is said about them.
         let quotes_script = code::is_script(&*run) && matches!(subject, Subject::Property(_));
         let names = run.names().cloned().or_else(|| quotes_script.then(Names::default));
-        let mut work = Box::pin(async move {
-            let mut case = Case::open(run, end, progress).await?;
-            let outline = case.outline(&subject).await?;
-            case.draw(outline).await
-        });
+        let mut work = Box::pin(Self::work_out(run, &scenario, &subject, end, progress));
         poll_fn(|context| notation::with(names.as_ref(), || work.as_mut().poll(context))).await
+    }
+
+    /// The lines that follow the sentences.
+    pub fn afterword(&self) -> impl Iterator<Item = &String> {
+        self.what_if.iter().map(|it| &it.text).chain(&self.remarks)
+    }
+
+    async fn work_out(
+        run: Box<dyn Run>,
+        scenario: &Scenario,
+        subject: &Subject,
+        end: Step,
+        progress: Progress,
+    ) -> Result<Self, Unexplained> {
+        let mut case = Case::open(run, end, Rc::clone(&progress)).await?;
+        let run = case.run.fork();
+        let mut outline = case.outline(subject).await?;
+        // The entries of a sequence are its lines, and no faults that could be left out.
+        let Some(failure) = case.failure.take().filter(|_| scenario.extension.sequence.is_none()) else {
+            if matches!(subject, Subject::State(_)) {
+                case.name_causes(&mut outline, scenario, &latest(suspects(&*run, scenario, end)));
+            }
+            return case.draw(outline).await;
+        };
+        let is_drawn = |fault: &Suspect| outline.names(&*run, fault);
+        let advance = |share| progress.set(BEFORE_REPLAYS + (1.0 - BEFORE_REPLAYS) * share);
+        let diagnosis = match diagnose(&*run, scenario, &failure, &is_drawn, &advance).await {
+            Ok(diagnosis) => diagnosis,
+            Err(why) => {
+                let possible = suspects(&*run, scenario, failure.moment(&*run).step);
+                case.name_causes(&mut outline, scenario, &latest(possible));
+                let remarks = vec![blame::unchecked(why).to_owned()];
+                return Ok(Self { remarks, ..case.draw(outline).await? });
+            }
+        };
+        if !diagnosis.harmless.is_empty() {
+            case = Case::open(run.fork(), end, progress).await?;
+            case.harmless = blame::harmless_entries(&diagnosis);
+            outline = case.outline(subject).await?;
+        }
+        case.name_causes(&mut outline, scenario, &diagnosis.causes);
+        // For a script, the way from the causes to the failure is still a guess.
+        outline.is_partial &= diagnosis.causes.is_empty() || code::is_script(&*run);
+        let text = blame::what_if(&*run, scenario, &diagnosis, &failure).map(|text| named(&*run, text));
+        let remarks = blame::remarks(&*run, scenario, &diagnosis);
+        let Diagnosis { causes, without, .. } = diagnosis;
+        Ok(Self {
+            causes: Some(causes.into_iter().map(|cause| cause.origin).collect()),
+            what_if: text.zip(without).map(|(text, it)| WhatIf { text, record: Box::new(it.record) }),
+            remarks,
+            ..case.draw(outline).await?
+        })
     }
 }

@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
 use netsplit_sim::event::EventKind;
-use netsplit_sim::fault::{self, FaultKind};
+use netsplit_sim::fault::{self, Fault, FaultKind};
 use netsplit_sim::id::{MessageId, NodeId, Step};
-use netsplit_sim::intervention::Intervention;
+use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::run::Status;
 use netsplit_words::say;
 
@@ -32,13 +32,23 @@ impl Case {
         period: RangeInclusive<Step>,
         what: Option<&str>,
     ) -> Option<Scene> {
-        let mut first_to = BTreeMap::new();
+        let (faults, mut first_to) = (fault::scheduled(&*self.run), BTreeMap::new());
+        let mut named = Vec::new();
         for index in messages {
-            if first_to.len() < MOST_RECEIVERS {
-                first_to.entry(self.tape.messages[*index].to()).or_insert(*index);
+            let flight = &self.tape.messages[*index];
+            if first_to.len() == MOST_RECEIVERS || first_to.contains_key(&flight.to()) {
+                continue;
+            }
+            let stoppers = self.stoppers(&faults, flight);
+            let cause = stoppers.iter().copied().find(|entry| !self.harmless.contains(entry));
+            if cause.is_some() || stoppers.is_empty() {
+                first_to.insert(flight.to(), *index);
+                // That a server is down does not say what it has lost.
+                named.extend(cause.filter(|entry| !loses_data(&self.run.fault_schedule()[*entry].what)));
             }
         }
         let mut scene = Scene::at(first_to.values().map(|index| self.tape.messages[*index].sent).max()?);
+        scene.named = named;
         let mut groups = BTreeMap::<(Hindrance, NodeId, u8), Vec<NodeId>>::new();
         for index in first_to.into_values() {
             let flight = &self.tape.messages[index];
@@ -60,6 +70,38 @@ impl Case {
             scene.say(hindered(hindrance, &what, from, &receivers));
         }
         Some(scene)
+    }
+
+    /// The entries of the fault schedule that have each kept a message from its receiver.
+    fn stoppers(&self, faults: &[Fault<'_>], flight: &Flight) -> Vec<usize> {
+        let End::Stopped(hindrance, step) = flight.end else { return Vec::new() };
+        let schedule = self.run.fault_schedule();
+        if hindrance == Hindrance::Loss {
+            return (0..schedule.len())
+                .filter(|it| schedule[*it].what == Intervention::Drop(flight.id))
+                .collect();
+        }
+        let has_happened = |entry| self.applied_in(entry).is_some_and(|it| it <= step);
+        let stops = |fault: &&Fault<'_>| {
+            let is_in_the_way = match (hindrance, &schedule[fault.start.entry].what) {
+                (Hindrance::Wall, Intervention::SetWall(_, links)) => links.contains(&flight.id.link),
+                (Hindrance::Crash, Intervention::Crash(id, _))
+                | (Hindrance::Pause, Intervention::Pause(id)) => *id == flight.to(),
+                (Hindrance::Unsent, Intervention::Crash(id, _)) => *id == flight.from(),
+                _ => false,
+            };
+            is_in_the_way
+                && has_happened(fault.start.entry)
+                && !fault.end.is_some_and(|end| has_happened(end.entry))
+        };
+        faults.iter().filter(stops).map(|fault| fault.start.entry).collect()
+    }
+
+    /// The step in which a server has lost its disk during a period, if it has.
+    pub(super) fn disk_loss(&self, server: NodeId, period: RangeInclusive<Step>) -> Option<Step> {
+        let losses = (0..).zip(self.run.fault_schedule());
+        let losses = losses.filter(|(_, it)| it.what == Intervention::Crash(server, CrashKind::LoseDisk));
+        losses.filter_map(|(entry, _)| self.applied_in(entry)).find(|step| period.contains(step))
     }
 
     /// The name of a kind of message, as its arrows have it.
@@ -114,10 +156,11 @@ impl Case {
             let (FaultKind::Crash(server) | FaultKind::Pause(server)) = fault.kind else { return None };
             let start = self.applied_in(fault.start.entry).filter(|start| start <= period.end())?;
             let end = fault.end.and_then(|end| Some((end.entry, self.applied_in(end.entry)?)));
-            if !servers.contains(&server) || end.is_some_and(|(_, end)| end < *period.start()) {
+            let is_over = end.is_some_and(|(_, end)| end < *period.start());
+            if !servers.contains(&server) || is_over || self.harmless.contains(&fault.start.entry) {
                 return None;
             }
-            let mut scene = Scene::at(start);
+            let mut scene = Scene { named: vec![fault.start.entry], ..Scene::at(start) };
             scene.sentences.extend(intervention_text::told_at(&*self.run, fault.start.entry));
             scene.steps.insert(start);
             if let Some((entry, end)) = end.filter(|(_, end)| end <= period.end()) {
@@ -131,7 +174,8 @@ impl Case {
 
     /// The interventions up to the end that pass a test.
     pub(super) fn interventions(&self, test: impl Fn(&Intervention) -> bool) -> Vec<Scene> {
-        let entries = self.run.fault_schedule().iter().enumerate().filter(|(_, entry)| test(&entry.what));
+        let entries = self.run.fault_schedule().iter().enumerate();
+        let entries = entries.filter(|(entry, it)| test(&it.what) && !self.harmless.contains(entry));
         let scenes = entries.filter_map(|(entry, _)| {
             let mut scene = Scene::at(self.applied_in(entry)?);
             scene.say(intervention_text::told_at(&*self.run, entry)?);
@@ -140,22 +184,20 @@ impl Case {
         latest(scenes.collect())
     }
 
-    /// The wrong clocks of the nodes in these scenes.
-    pub(super) fn wrong_clocks(&self, scenes: &[Scene]) -> Vec<Scene> {
-        let servers = self.servers_in(scenes);
-        self.interventions(|what| match what {
-            Intervention::ClockOffset(node, _) | Intervention::ClockDrift(node, _) => {
-                node.is_client() || servers.contains(node)
-            }
-            _ => false,
-        })
+    /// Begins each scene with what the fault schedule has done to its messages.
+    pub(super) fn tell_all_tampering(&self, scenes: &mut [Scene]) {
+        let mut drawn = BTreeSet::new();
+        scenes.iter_mut().for_each(|scene| self.tell_tampering(scene, &mut drawn));
     }
 
-    /// Begins a scene with what the fault schedule has done to its messages, except those that are `drawn` before it.
-    pub(super) fn tell_tampering(&self, scene: &mut Scene, drawn: &mut BTreeSet<MessageIndex>) {
+    /// The same for one scene, except for the messages that are `drawn` in another.
+    fn tell_tampering(&self, scene: &mut Scene, drawn: &mut BTreeSet<MessageIndex>) {
         let own = Vec::from_iter(scene.all_messages().filter(|index| drawn.insert(*index)));
         let told = self.run.fault_schedule().iter().enumerate().filter_map(|(entry, scheduled)| {
-            let id = scheduled.what.message().filter(|_| self.applied_in(entry).is_some())?;
+            let id = scheduled
+                .what
+                .message()
+                .filter(|_| self.applied_in(entry).is_some() && !self.harmless.contains(&entry))?;
             let flight =
                 own.iter().map(|index| &self.tape.messages[*index]).find(|flight| match scheduled.what {
                     Intervention::Duplicate(_) => {
@@ -164,7 +206,7 @@ impl Case {
                     _ => flight.id == id,
                 })?;
             let (what, from, to) = (self.quoted(flight.kind), flight.from(), flight.to());
-            match scheduled.what {
+            let sentence = match scheduled.what {
                 Intervention::Duplicate(_) => {
                     Some(say!("{what} from {from} reaches {to} twice.", what, from, to))
                 }
@@ -176,9 +218,11 @@ impl Case {
                     Some(say!("{what} from {from} to {to} is tampered with: {how}.", what, from, to, how))
                 }
                 _ => None,
-            }
+            };
+            Some((entry, sentence?))
         });
-        let told = latest(told.collect());
+        let (entries, told): (Vec<_>, Vec<_>) = latest(told.collect()).into_iter().unzip();
+        scene.named.extend(entries);
         scene.sentences.splice(..0, told);
         // One arrow alone does not show that a message arrives twice.
         for copy in own.iter().map(|index| &self.tape.messages[*index]).filter(|it| it.id.copy > 0) {
@@ -215,7 +259,11 @@ impl Case {
     }
 }
 
-fn latest<T>(mut all: Vec<T>) -> Vec<T> {
+fn loses_data(what: &Intervention) -> bool {
+    matches!(what, Intervention::Crash(_, kind) if *kind != CrashKind::KeepWritten)
+}
+
+pub(super) fn latest<T>(mut all: Vec<T>) -> Vec<T> {
     all.split_off(all.len().saturating_sub(MOST_FAULTS))
 }
 

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use netsplit_scenarios::causes::Failure;
 use netsplit_scenarios::edit::code;
 use netsplit_sim::describe::{Mark, Violation};
 use netsplit_sim::event::EventKind;
@@ -28,6 +29,7 @@ impl Case {
         let found =
             self.run.violations().iter().find(|(_, it)| properties[usize::from(it.property)].name == name);
         let (moment, violation @ Violation { property, note }) = *found.ok_or(Unexplained::Nothing)?;
+        self.failure = Some(Failure::Property(name.to_owned()));
         let (end, title) = (moment.step, properties[usize::from(property)].title);
         let mut outline = Outline { key: self.run.about().key_argument(&note), ..Outline::default() };
         outline.title = say!("Why “{title}” is violated", title);
@@ -106,10 +108,9 @@ impl Case {
         Ok(outline)
     }
 
-    /// A service map has traces, so its explanation only names the faults.
+    /// A service map has traces, so its explanation only names the orders and the causes.
     fn faults_before(&self, mut outline: Outline, sentence: String) -> Outline {
-        outline.scenes =
-            self.interventions(|what| what.is_fault() || matches!(what, Intervention::Order(..)));
+        outline.scenes = self.interventions(|what| matches!(what, Intervention::Order(..)));
         outline.scenes.push(Scene { sentences: vec![sentence], ..Scene::at(self.end) });
         outline
     }
@@ -233,8 +234,6 @@ impl Case {
         if outline.scenes.is_empty() {
             outline.scenes.extend(self.way_to(&mut conclusion));
         }
-        let is_partial = outline.is_partial;
-        self.conclude(outline, conclusion);
-        outline.is_partial |= is_partial && is_script;
+        outline.scenes.push(conclusion);
     }
 }

@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_scenarios::assessment::missed_write;
+use netsplit_scenarios::causes::Failure;
 use netsplit_sim::describe::shown_key;
 use netsplit_sim::history::{Function, OpRow, Outcome};
 use netsplit_sim::id::{Link, NodeId, Step};
-use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::{Status, Stopped};
 use netsplit_words::say;
 
@@ -43,6 +43,9 @@ impl Case {
         }
         let ended = row.returned_by(self.end).map(|(moment, _)| moment.step);
         let (is_served, now) = (self.has_succeeded(row), self.run.now());
+        if !is_served {
+            self.is_about(row, Failure::Unserved);
+        }
         let aftermath = ended.map_or(self.end, |end| Step(end.0 + AFTERMATH).min(self.end));
         self.record_around(&[row], ended.filter(|_| is_served).unwrap_or(aftermath)).await?;
         let mut copies = self.uncommitted(row).await?;
@@ -261,7 +264,7 @@ impl Case {
         let mut scenes = vec![asking];
         // What has only made a request slow need not be what has made it fail.
         let is_partial = obstacle.is_none() && row.returned_by(self.end).is_some();
-        scenes.extend(obstacle.map_or_else(|| self.slowness(row), |obstacle| vec![obstacle]));
+        scenes.extend(obstacle.or_else(|| self.slowness(row)));
         let mut ending = Scene::at(end);
         let answer = self.tape.event(end).handles.filter(|_| row.returned_by(self.end).is_some());
         if let Some(answer) = answer {
@@ -315,27 +318,20 @@ impl Case {
         let server = sender.map_or(worker, Flight::from);
         match stopped {
             Some(stopped) => scene.append(stopped),
+            None if scene.missing.is_empty() && !self.harmless.is_empty() => {}
             None => scene.sentences.extend(self.reach_of(server, end).await?),
         }
         Ok(Some(scene).filter(|scene| !scene.sentences.is_empty()))
     }
 
-    /// The slow disks and links, and the last message of a request that had not been handled when it ended.
-    fn slowness(&self, row: &OpRow) -> Vec<Scene> {
+    /// The last message of a request that had not been handled when it ended.
+    fn slowness(&self, row: &OpRow) -> Option<Scene> {
         let end = self.end_of(row);
-        let mut scenes = self.interventions(|what| {
-            matches!(
-                what,
-                Intervention::SetDisk(..) | Intervention::SetLink(..) | Intervention::ChangeLinks(_)
-            )
-        });
-        scenes.retain(|scene| scene.at <= end);
         let mut open =
             self.own_messages(row, Step(end.0.saturating_sub(1)), |it| it.hindrance(end).is_some());
         let last = open.last().map(|index| self.tape.messages[*index].sent);
         open.retain(|index| Some(self.tape.messages[*index].sent) == last);
-        scenes.extend(self.missing(&open, row.invoked.step..=end, None));
-        scenes
+        self.missing(&open, row.invoked.step..=end, None)
     }
 
     /// The last message on each of a server's links by a step, if that was lost. Those that it has sent go first.

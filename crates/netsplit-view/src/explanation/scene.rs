@@ -22,11 +22,20 @@ pub(super) struct Outline {
     pub(super) is_partial: bool,
 }
 
+impl Outline {
+    pub(super) fn add_before_conclusion(&mut self, scenes: Vec<Scene>) {
+        let conclusion = self.scenes.len().saturating_sub(1);
+        self.scenes.splice(conclusion..conclusion, scenes);
+    }
+}
+
 #[derive(Default)]
 pub(super) struct Scene {
     pub(super) sentences: Vec<String>,
     /// The step at which it is true. Scenes are in the order of these.
     pub(super) at: Step,
+    /// The entries of the fault schedule that its sentences name.
+    pub(super) named: Vec<usize>,
     /// The steps after which a server's state is shown.
     pub(super) steps: BTreeSet<Step>,
     /// The messages outside its rounds.
@@ -75,6 +84,7 @@ impl Scene {
     pub(super) fn append(&mut self, mut later: Self) {
         later.sentences.into_iter().for_each(|sentence| self.say(sentence));
         self.at = self.at.max(later.at);
+        self.named.append(&mut later.named);
         self.steps.append(&mut later.steps);
         self.messages.append(&mut later.messages);
         self.missing.append(&mut later.missing);

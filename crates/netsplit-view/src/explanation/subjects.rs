@@ -26,15 +26,11 @@ pub fn subject_of(run: &dyn Run, scenario: &Scenario, verdict: &Finding) -> Opti
     })
 }
 
-/// The first violated property or inconsistent operation, or else a lost write, or else the longest outage.
+/// That of the first red verdict, or else the longest outage.
 pub fn usual_subject(run: &dyn Run, scenario: &Scenario, summary: &Summary) -> Option<Subject> {
-    let failed = summary.correctness.findings.iter().filter(|finding| finding.status == Status::Failed);
-    if let Some(first) = failed.min_by_key(|finding| (finding.moment.is_none(), finding.moment)) {
-        return subject_of(run, scenario, first);
-    }
-    let availability = Availability::of(run);
-    let (group, outage) = availability.longest().filter(|_| run.map().is_none())?;
-    Some(Subject::Request(request_in(run, group, outage)?.invoked.step))
+    let red = summary.answers().find_map(|answer| subject_of(run, scenario, &answer.verdict));
+    let has_outage = || run.map().is_none() && Availability::of(run).longest().is_some();
+    red.or_else(|| has_outage().then_some(Subject::Outage))
 }
 
 /// The request that stands for the outage that lasts, or else for the longest, or else the last that has failed.

@@ -88,13 +88,14 @@ impl Sheet {
         let Explanation { title, story, .. } = explanation;
         let diagram = Diagram::of(story, width);
         let wrapped = |words: Remark| layout::wrapped(&[words], diagram.width - 2.0 * MARGIN);
-        let description = [title.clone(), story.description()].into_iter().chain(story.legend.clone());
+        let notes = || explanation.afterword().chain(&story.legend);
+        let description = [title.clone(), story.description()].into_iter().chain(notes().cloned());
         Self {
             title: title.clone(),
             link,
             description: Vec::from_iter(description).join("\n"),
             head: wrapped(TextStyle::Strong.of(title)),
-            legend: story.legend.iter().map(|legend| wrapped(TextStyle::Note.of(legend))).collect(),
+            legend: notes().map(|note| wrapped(TextStyle::Note.of(note))).collect(),
             columns: columns(&diagram, 1),
             diagram,
             room: None,

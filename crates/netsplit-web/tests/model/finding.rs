@@ -78,7 +78,9 @@ fn a_found_run_opens_as_a_branch_at_its_failure_and_is_what_share_gives() {
     let run = model.session().run();
     assert_eq!((run.step(), model.playback().playing()), (found.moment.step, false));
     assert_eq!(model.session().found(), Some(&found));
-    let explanation = Explanation::of(model.session().run(), &found.failure, found.moment.step).unwrap();
+    let explanation =
+        Explanation::of(model.session().run(), model.session().scenario(), &found.failure, found.moment.step)
+            .unwrap();
     assert_eq!(explanation.sentences.last().unwrap().moment, found.moment);
     assert_eq!(page("", &model.shared()).session().run().digest(), run.digest());
 

@@ -4,13 +4,14 @@ use std::rc::Rc;
 
 use netsplit_view::diagram::layout::HEAD_HEIGHT;
 use netsplit_view::diagram::{Diagram, draw};
-use netsplit_view::explanation::{Explanation, Sentence};
+use netsplit_view::explanation::{Explanation, Sentence, WhatIf};
 use netsplit_view::format;
 use netsplit_view::svg::path_data::num;
 use netsplit_words::say;
 use yew::prelude::{Html, Properties, component, html, use_memo, use_node_ref};
 
 use crate::browser::size::use_size;
+use crate::state::model::CompareWith;
 use crate::state::msg::Msg;
 use crate::state::stage_contract::AppHandle;
 use crate::widgets::drawing::drawn;
@@ -35,6 +36,7 @@ pub(super) fn Figure(FigureProps { app, explanation }: &FigureProps) -> Html {
     html! {
         <figure ref={frame} class="explanation">
             { (*content).clone() }
+            { afterword(app, explanation) }
             <figcaption class="soft">{ explanation.story.legend.clone() }</figcaption>
         </figure>
     }
@@ -92,5 +94,31 @@ pub(super) fn sentences(app: &AppHandle, explanation: &Explanation) -> Html {
             </li>
         }
     };
-    html! { <ol class="sentences">{ for explanation.sentences.iter().map(line) }</ol> }
+    html! {
+        <>
+            <ol class="sentences">{ for explanation.sentences.iter().map(line) }</ol>
+            { afterword(app, explanation) }
+        </>
+    }
+}
+
+/// What the replays have shown. The line about the run without a cause opens that run beside this one.
+fn afterword(app: &AppHandle, explanation: &Explanation) -> Html {
+    let what_if = explanation.what_if.as_ref().map(|WhatIf { text, record }| {
+        let compare = || Msg::Compare(CompareWith::Without(record.clone()));
+        if app.read(|model| model.locked(&compare()).is_some()) {
+            return html! { <p class="what-if">{ text }</p> };
+        }
+        html! {
+            <button type="button" class="what-if" onclick={app.sends(compare())}>
+                { text }{ " " }<span>{ say!("Compare") }</span>
+            </button>
+        }
+    });
+    html! {
+        <>
+            { what_if }
+            { for explanation.remarks.iter().map(|remark| html! { <p class="what-if">{ remark }</p> }) }
+        </>
+    }
 }

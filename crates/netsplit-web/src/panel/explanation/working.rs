@@ -52,9 +52,16 @@ pub(super) fn use_explanation(app: &AppHandle, asked: Option<(Subject, Step)>) -
         state.set(Work::Underway(0));
         let slices =
             asked.clone().map(|(subject, end)| {
-                let (run, progress) = (app.read(|model| model.session().run().fork()), Progress::default());
-                let future =
-                    RefCell::new(Box::pin(Explanation::with_pauses(run, subject, end, progress.clone())));
+                let (run, scenario) =
+                    app.read(|model| (model.session().run().fork(), model.session().scenario().clone()));
+                let progress = Progress::default();
+                let future = RefCell::new(Box::pin(Explanation::with_pauses(
+                    run,
+                    scenario,
+                    subject,
+                    end,
+                    progress.clone(),
+                )));
                 SliceLoop::new(move || {
                     let mut result = None;
                     let piece = || {

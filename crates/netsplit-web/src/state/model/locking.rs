@@ -84,10 +84,12 @@ impl Model {
             | Msg::Outage(_)
             | Msg::LeaderOutage
             | Msg::OpenDialog(Dialog::System(_))
-            | Msg::Compare(CompareWith::Copy) => [Lock::Scenario, Lock::Script, Lock::Faults]
-                .into_iter()
-                .find_map(|lock| self.closed(lock))
-                .map(str::to_owned),
+            | Msg::Compare(CompareWith::Copy | CompareWith::Without(_)) => {
+                [Lock::Scenario, Lock::Script, Lock::Faults]
+                    .into_iter()
+                    .find_map(|lock| self.closed(lock))
+                    .map(str::to_owned)
+            }
             _ => lock_of(msg).and_then(|lock| self.closed(lock)).map(str::to_owned),
         }
     }

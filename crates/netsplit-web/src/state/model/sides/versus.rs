@@ -39,6 +39,8 @@ pub enum CompareWith {
     Param(&'static str, ParamValue),
     /// The same run with a flaw switched on or off.
     Flaw(&'static str, bool),
+    /// The same requests without one fault.
+    Without(Box<RunRecord>),
     /// The same run with another protocol.
     Protocol(Alternative),
     /// A scenario of the gallery.
@@ -109,6 +111,7 @@ impl Session {
                 }
             }),
             CompareWith::Flaw(name, on) => varied(&|record| turn_flaw(&mut record.scenario, name, on)),
+            CompareWith::Without(other) => varied(&|record| record.clone_from(&other)),
             CompareWith::Protocol(other) => {
                 let first = other.instead(self.record())?;
                 varied(&|record| *record = other.instead(record).unwrap_or_else(|_| first.clone()))
