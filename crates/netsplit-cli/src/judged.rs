@@ -112,6 +112,9 @@ impl<'a> CheckedClaim<'a> {
             "hints": self.conclusion.hints,
             "order": self.verdict.order().0,
         });
+        if self.case.has_lost_write {
+            object["losses"] = self.case.losses.clone().into();
+        }
         if let Some(witness) = self.witness() {
             object["proof"] = self.proof(witness).into();
             object["witness"] = witness.rows.iter().map(|row| self.row(*row)).collect();

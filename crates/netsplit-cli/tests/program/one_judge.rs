@@ -239,6 +239,7 @@ fn a_model_that_is_required_needs_evidence() {
 #[test]
 fn check_and_find_fail_on_a_loss_that_nobody_has_read() {
     assert_says(1, "acknowledged but lost", "check", &unread_loss());
+    assert_says(1, "acknowledged but lost", "check --json", &unread_loss());
     assert_says(3, "acknowledged but lost", "check --consistency regular", &unread_loss());
     assert_says(1, "", "find --runs 1", &unread_loss());
 }
