@@ -249,6 +249,7 @@ fn a_wall_that_is_merely_in_the_way_does_not_displace_the_cause() {
     }));
     assert_eq!(explanation.causes, Some(vec![Origin::Entry(0), Origin::Entry(1)]));
     assert!(!explanation.story.description().contains("wall"));
+    assert!(explanation.what_if.is_none() && explanation.remarks[0].contains("would still cause it"));
 }
 
 #[test]
@@ -281,4 +282,33 @@ fn without_a_fault_the_settings_are_named_and_random_loss_is_admitted() {
     );
     document["network"]["link"]["loss"] = json!(10_000);
     assert!(explained(&document).remarks[0].contains("at random"));
+}
+
+#[test]
+fn a_request_that_has_arrived_is_not_said_to_be_on_its_way() {
+    let slow =
+        |node| json!({ "at": "1s", "do": { "disk": { "node": node, "delay": { "constant": "30s" } } } });
+    let write = json!({ "at": "2s", "do": { "request": { "client": "c1", "op": { "write": { "key": 0, "value": 1 } } } } });
+    let script = json!([slow("n1"), slow("n2"), write]);
+    let explanation = explained(
+        &json!({ "protocol": "pbft", "nodes": 4, "until": "12s", "clients": [{}], "script": script }),
+    );
+    assert!(
+        explanation.sentences.iter().all(|it| !it.text.contains("on its way from c1")),
+        "{:?}",
+        explanation.sentences
+    );
+}
+
+#[test]
+fn a_server_that_only_cannot_hear_is_not_said_to_reach_nobody() {
+    let explanation = explained(&json!({
+        "nodes": 3, "until": "3s", "params": { "first_leader": "n1" }, "clients": [{}],
+        "script": [
+            { "at": "1s", "do": { "wall": { "id": 1, "cuts": ["n2>n1", "n3>n1"] } } },
+            { "at": "1010ms", "do": { "request": { "client": "c1", "op": { "write": { "key": 0, "value": 1 } } } } },
+        ],
+    }));
+    let text = explanation.story.description();
+    assert!(text.contains("n1 can send, but gets no reply"), "{text}");
 }

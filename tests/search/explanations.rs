@@ -240,6 +240,7 @@ fn random_walls_and_crashes_in_the_labs_are_explained() {
         let links = left.iter().flat_map(|one| {
             right.iter().flat_map(|other| [Link::new(*one, *other), Link::new(*other, *one)])
         });
+        let links = links.filter(|link| !link.from.is_client() || !link.to.is_client());
         run.intervene(Intervention::SetWall(WallId(1), links.collect())).unwrap();
         let server = NodeId::server((random.next_u64() % u64::from(run.topology().servers)) as u16);
         for fault in
@@ -254,7 +255,10 @@ fn random_walls_and_crashes_in_the_labs_are_explained() {
         let any = &run.history()[random.next_u64() as usize % run.history().len()];
         checked(&format!("request {seed}"), &*run, &record.scenario, &Subject::Request(any.invoked.step));
         let subject = usual_subject(&*run, &record.scenario, &Summary::of(&*run, &record));
-        subject.map(|subject| checked(&format!("lab {seed}"), &*run, &record.scenario, &subject)).is_some()
+        let Some(subject) = subject else { return false };
+        let explanation = checked(&format!("lab {seed}"), &*run, &record.scenario, &subject);
+        assert!(explanation.causes.is_some(), "lab {seed}: {:?}", explanation.remarks);
+        true
     });
     assert!(failing.count() >= 20);
 }

@@ -4,7 +4,7 @@ use crate::appearance::look::{out_of_sight, sizes, violations};
 use crate::harness::{Page, tell};
 
 const TRACES: &str = "named('[role=tab]', /^Traces$/)";
-const LAST_LINE: &str = "all('.story button').at(-1)";
+const LAST_LINE: &str = "all('.sentences button').at(-1)";
 /// The servers of the shop's Raft cluster.
 const ORDERS: [&str; 3] = ["n7", "n8", "n9"];
 

@@ -50,8 +50,8 @@ async fn one_comparison_changed_by_keys_makes_two_leaders_behind_a_wall_and_the_
         page.click("all('.outcome').find((verdict) => /[Tt]wo leaders” violated/.test(verdict.textContent))")
             .await;
         page.until("it is explained", "all('.explanation button').length").await;
-        page.script("all('.explanation button').at(-1).scrollIntoView({ block: 'center' });").await;
-        page.click("all('.explanation button').at(-1)").await;
+        page.script("all('.explanation-step button').at(-1).scrollIntoView({ block: 'center' });").await;
+        page.click("all('.explanation-step button').at(-1)").await;
         page.until("the moment is there", "moment().time_ns < 5600000000").await;
         let (there, link) = (page.moment().await, page.copy_link().await);
         page.click("button(/^Close the explanation$/)").await;

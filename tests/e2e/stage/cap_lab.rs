@@ -46,7 +46,7 @@ async fn a_red_verdict_explains_itself_and_closing_returns_to_the_run() {
         page.until("the verdict is red", "all('.outcome[data-why]').length").await;
         let before = page.moment().await;
         page.click("all('.outcome[data-why]')[0]").await;
-        let conclusion = "all('.explanation button').at(-1)?.textContent";
+        let conclusion = "all('.explanation-step button').at(-1)?.textContent";
         page.until("the read is explained", &format!("/the read is stale/.test({conclusion})")).await;
         page.until("the title has the focus", "document.activeElement.textContent === 'Why c1 read A'").await;
         page.picture("explanation").await;
@@ -56,6 +56,25 @@ async fn a_red_verdict_explains_itself_and_closing_returns_to_the_run() {
         page.until_step(before.step).await;
         page.click("all('.client-last')[0]").await;
         page.until("a result is explained too", "all('.explanation button').length").await;
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn an_explanation_opens_the_run_without_its_cause() {
+    tell("what-if", async |story| {
+        let page = story.open("#scenario=raft/stale-local-read&t=3000000").await;
+        page.until("the verdict is red", "all('.outcome[data-why]').length").await;
+        page.click("all('.outcome[data-why]')[0]").await;
+        let line = "button(/^Without the wall, c1 reads B/)";
+        page.until("the other run is quoted", line).await;
+        page.click(line).await;
+        let has = |words| format!("all('.outcome').some((card) => /{words}/.test(tidy(card.textContent)))");
+        page.until(
+            "both runs are judged",
+            &format!("{} && {}", has("Not consistent"), has("Consistent so far")),
+        )
+        .await;
     })
     .await;
 }

@@ -26,8 +26,10 @@ pub struct Diagnosis {
     pub causes: Vec<Suspect>,
     /// The others.
     pub harmless: Vec<Suspect>,
-    /// The run without one of the causes, unless the other faults would stand in for each.
+    /// The run without one of the causes.
     pub without: Option<Counterfactual>,
+    /// Whether there is no such run, because other faults would stand in for each cause.
+    pub is_overdetermined: bool,
     /// If there is no cause: the parameters with whose default value the failure does not happen.
     pub settings: Vec<&'static str>,
 }
@@ -88,13 +90,15 @@ pub async fn diagnose(
     }
     let (first, later): (Vec<_>, Vec<_>) = kept.iter().rev().partition(|it| is_preferred(&all[**it]));
     // The causes stand even if there is no time left for these two.
-    let without = replays.without_one_of(&[first, later].concat()).await.unwrap_or_default();
+    let without = replays.without_one_of(&[first, later].concat()).await;
+    let is_overdetermined = !kept.is_empty() && matches!(without, Ok(None));
+    let without = without.unwrap_or_default();
     let settings =
         if kept.is_empty() { replays.decisive_settings().await.unwrap_or_default() } else { Vec::new() };
     let those = |are_kept| {
         (0..).zip(&all).filter(|(it, _)| kept.contains(it) == are_kept).map(|(_, it)| it.clone()).collect()
     };
-    Ok(Diagnosis { causes: those(true), harmless: those(false), without, settings })
+    Ok(Diagnosis { causes: those(true), harmless: those(false), without, is_overdetermined, settings })
 }
 
 /// The ranges that delta debugging (Zeller and Hildebrandt 2002) removes from this many items: all, each half and so on,

@@ -89,7 +89,7 @@ pub(super) fn harmless_entries(diagnosis: &Diagnosis) -> BTreeSet<usize> {
     entries
 }
 
-/// What there is to say if no fault is needed, or if chance plays a part.
+/// What there is to say if no fault is needed, if others would do too, or if chance plays a part.
 pub(super) fn remarks(run: &dyn Run, scenario: &Scenario, diagnosis: &Diagnosis) -> Vec<String> {
     let mut remarks = Vec::new();
     if has_random_loss(run, scenario, &diagnosis.causes) {
@@ -98,6 +98,11 @@ pub(super) fn remarks(run: &dyn Run, scenario: &Scenario, diagnosis: &Diagnosis)
         );
     } else if diagnosis.causes.is_empty() {
         remarks.push(say!("No fault is needed for this.").to_owned());
+    }
+    if diagnosis.is_overdetermined {
+        remarks.push(
+            say!("Without any one of these faults, others of this run would still cause it.").to_owned(),
+        );
     }
     if !diagnosis.settings.is_empty() {
         let names = diagnosis.settings.join(", ");
@@ -154,7 +159,7 @@ pub(super) fn what_if(
             let took = format::elapsed(served_after(&**other, row)?);
             say!("Without {cause}, {client} waits only {took}.", cause, client, took)
         }
-        Some(_) if row.operation.is_read() => {
+        Some(_) if row.operation.is_read() && !matches!(failure, Failure::Unserved(_)) => {
             let value = answers::answer_by(&**other, row, other.step());
             say!("Without {cause}, {client} reads {value}.", cause, client, value)
         }
@@ -171,6 +176,9 @@ enum Kind<'a> {
     Clock(NodeId),
     Disk(NodeId),
     Flaw(&'a str),
+    Recurring,
+    Links,
+    LostMessage,
     Other,
 }
 
@@ -179,6 +187,7 @@ impl<'a> Kind<'a> {
         match &fault.origin {
             Origin::Flaw(name) => Self::Flaw(name),
             Origin::Clock(position) => Self::Clock(scenario.clocks[*position].node),
+            Origin::Rule(rule) if scenario.extension.faults[*rule].every.is_some() => Self::Recurring,
             Origin::Rule(_) if starts(run, fault).nth(1).is_some() => Self::Other,
             Origin::Entry(_) | Origin::Rule(_) => match run.fault_schedule()[fault.entries[0]].what {
                 Intervention::SetWall(..) => Self::Wall,
@@ -186,6 +195,8 @@ impl<'a> Kind<'a> {
                 Intervention::Pause(id) => Self::Pause(id),
                 Intervention::ClockOffset(id, _) | Intervention::ClockDrift(id, _) => Self::Clock(id),
                 Intervention::SetDisk(id, _) => Self::Disk(id),
+                Intervention::SetLink(..) | Intervention::ChangeLinks(_) => Self::Links,
+                Intervention::Drop(_) => Self::LostMessage,
                 _ => Self::Other,
             },
         }
@@ -203,6 +214,9 @@ fn distinct_noun(run: &dyn Run, scenario: &Scenario, fault: &Suspect, all: &[&Su
         Kind::Pause(id) if is_unique => say!("the pause of {id}", id),
         Kind::Clock(id) if is_unique => say!("the wrong clock of {id}", id),
         Kind::Disk(id) if is_unique => say!("the change to the disk of {id}", id),
+        Kind::Recurring if is_unique => say!("the recurring fault").to_owned(),
+        Kind::Links if is_unique => say!("the change to the network").to_owned(),
+        Kind::LostMessage if is_unique => say!("the loss of the message").to_owned(),
         _ => {
             let time = fault.entries.first().map(|entry| run.fault_schedule()[*entry].at).unwrap_or_default();
             say!("the fault that begins at {time}", time = format::time(time))

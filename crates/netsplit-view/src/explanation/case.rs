@@ -34,6 +34,8 @@ pub(super) struct Case {
     pub(super) end: Step,
     /// What the outline is about, if that is a failure.
     pub(super) failure: Option<Failure>,
+    /// The note of the violation, if it is about a property.
+    pub(super) violation: Option<Note>,
     /// The entries of the fault schedule that the failure does not need. They are drawn, but not named.
     pub(super) harmless: BTreeSet<usize>,
     /// The steps that have invoked a request, ascending.
@@ -48,6 +50,7 @@ impl Case {
             tape: Tape::default(),
             end,
             failure: None,
+            violation: None,
             harmless: BTreeSet::new(),
             invocations: Vec::new(),
             progress,

@@ -243,12 +243,16 @@ impl Case {
         let restarted = BTreeMap::from_iter(servers.iter().map(|it| (*it, self.run.status_at(*it, last))));
         let notes =
             self.tape.notes_in(self.tape.first()..=last).iter().filter(|(_, it)| flaws.contains(&it.rule));
-        let (step, note) = notes.max_by_key(|(step, _)| {
+        // One step may bend the rule for several entries, of which the violation names one.
+        let violation = self.violation.as_ref();
+        let is_violated = |value: &&u64| **value != 0 && violation.is_some_and(|it| it.args.contains(value));
+        let (step, note) = notes.max_by_key(|(step, note)| {
             let node = self.tape.event(*step).node;
             let status = node.and_then(|node| restarted.get(&node));
             let crashes =
                 status.is_some_and(|(status, since)| since.step > *step && *status != Status::Paused);
-            (drawn.contains(step), crashes, node == culprit, status.is_some())
+            let shared = note.args.iter().filter(is_violated).count();
+            (drawn.contains(step), crashes, node == culprit, status.is_some(), *step, shared)
         })?;
         let mut scene = Scene::at(*step);
         self.prove(&mut scene, *step, Reach::TRIGGER);

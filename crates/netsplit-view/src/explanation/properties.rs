@@ -30,6 +30,7 @@ impl Case {
             self.run.violations().iter().find(|(_, it)| properties[usize::from(it.property)].name == name);
         let (moment, violation @ Violation { property, note }) = *found.ok_or(Unexplained::Nothing)?;
         self.failure = Some(Failure::Property(name.to_owned()));
+        self.violation = Some(note);
         let (end, title) = (moment.step, properties[usize::from(property)].title);
         let mut outline = Outline { key: self.run.about().key_argument(&note), ..Outline::default() };
         outline.title = say!("Why “{title}” is violated", title);

@@ -329,6 +329,12 @@ impl Case {
         let end = self.end_of(row);
         let mut open =
             self.own_messages(row, Step(end.0.saturating_sub(1)), |it| it.hindrance(end).is_some());
+        // A repetition adds nothing if the message has arrived before.
+        let handled = self.own_messages(row, end, |it| it.handled_by(end).is_some());
+        let way =
+            |index: &MessageIndex| (self.tape.messages[*index].id.link, self.tape.messages[*index].kind);
+        let arrived = BTreeSet::from_iter(handled.iter().map(way));
+        open.retain(|index| !arrived.contains(&way(index)));
         let last = open.last().map(|index| self.tape.messages[*index].sent);
         open.retain(|index| Some(self.tape.messages[*index].sent) == last);
         self.missing(&open, row.invoked.step..=end, None)
@@ -364,7 +370,12 @@ impl Case {
         let facts = run.state_facts().side(&side);
         let ability = facts.text();
         side.remove(&server);
+        let others = || run.topology().servers().filter(|it| *it != server && run.status(*it) == Status::Up);
+        let is_open = |link| !run.is_cut(link);
         Ok(match side.len() {
+            0 if others().any(|other| is_open(Link::new(server, other))) => {
+                Some(say!("{server} can send, but gets no reply ({ability}).", server, ability))
+            }
             0 => Some(say!("{server} can reach no other server ({ability}).", server, ability)),
             _ if facts.able => None,
             _ => Some(say!(

@@ -195,6 +195,7 @@ pub fn asked(operation: &Operation) -> String {
     let shown = format::operation(operation);
     match operation.function {
         Function::Read => say!("a {shown}", shown),
+        Function::Write if operation.is_delete() => say!("a {shown}", shown),
         function => say!("the {kind} {shown}", kind = format::function(function), shown),
     }
 }
