@@ -9,7 +9,6 @@ use netsplit_checkers::verdict::Consistency;
 use netsplit_formats::history::reading::Reading;
 use netsplit_formats::mermaid::{self, Diagram};
 use netsplit_formats::{jepsen, porcupine, service_map, shiviz, trace};
-use netsplit_scenarios::assessment::ClientHistory;
 use netsplit_scenarios::document::limits;
 use netsplit_scenarios::link::{self, Opened, Position};
 use netsplit_scenarios::registry::judge;
@@ -67,19 +66,26 @@ fn to(arguments: &ExportArguments, out: &mut dyn Write, err: &mut dyn Write) -> 
     }
 }
 
-/// No format says which processes are one client, and some models depend on that.
+/// No format says which processes are one client, or that a store keeps siblings, and some verdicts depend on that.
 fn note_lost_verdict(opened: &Opened, case: &Case, err: &mut dyn Write) -> Result<()> {
     let claim = judge::shown_claim(&opened.record.scenario);
     let Some(claim) = claim.filter(|claim| !matches!(claim, Consistency::Linearizable(_))) else {
         return Ok(());
     };
-    let exported = ClientHistory::of_file(Arc::clone(&case.clients.history));
-    let is_violated = |clients: &ClientHistory| clients.check(claim, Budget::USUAL).witness().is_some();
-    if is_violated(&case.clients) && !is_violated(&exported) {
+    let is_violated = |case: &Case| {
+        let claim = Consistency::named(claim.name(), case.model);
+        claim.is_some_and(|claim| case.clients.check(claim, Budget::USUAL).witness().is_some())
+    };
+    if !is_violated(case) {
+        return Ok(());
+    }
+    let mut exported = Vec::new();
+    jepsen::write(&case.export_history(), &mut exported)?;
+    if !is_violated(&Case::of_text(&case.title, &String::from_utf8(exported)?, None, Reading::default())?) {
         writeln!(
             err,
             "netsplit: this run violates the model {}, but the export cannot show that, because it lacks the clients' \
-             sessions; check the run itself",
+             sessions and the store's model; check the run itself",
             claim.name()
         )?;
     }
