@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use netsplit_checkers::lost::{self, Count, Fate};
+use netsplit_checkers::lost::{self, Count, WriteFate};
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::registry::judge;
 use netsplit_scenarios::sequence;
@@ -38,7 +38,7 @@ fn long_histories_with_skewed_clocks_have_the_losses_that_the_checker_finds() {
         let expected = Count::of(&lost::fates(&history, &judge::finals(&run.replicas()), None));
         // The checker sees only the final values, to which a hidden loss looks like an overwrite.
         let hidden = Vec::from_iter(found.lost.iter().filter_map(|(row, fate)| match fate {
-            Fate::LostBefore { next } => Some([*row, *next]),
+            WriteFate::LostBefore { next } => Some([*row, *next]),
             _ => None,
         }));
         let count = hidden.len() as u64;

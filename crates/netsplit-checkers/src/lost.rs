@@ -24,7 +24,7 @@ pub struct Finals(pub BTreeMap<Key, BTreeSet<Value>>);
 
 /// The fate of an acknowledged write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Fate {
+pub enum WriteFate {
     /// The write's value is among the final values.
     Stands,
     /// A later write replaced it.
@@ -51,7 +51,7 @@ pub enum Fate {
     },
 }
 
-impl Fate {
+impl WriteFate {
     /// Whether no other write explains why this one is gone.
     pub const fn is_loss(self) -> bool {
         matches!(self, Self::Lost { .. } | Self::LostBefore { .. })
@@ -90,7 +90,7 @@ fn shown(value: Option<&Value>) -> Vec<Value> {
 
 /// The fate of each acknowledged write and compare-and-set, in row order. `order`, if known, is the store's
 /// last-writer-wins order, which determines the write that should win a tie.
-pub fn fates(history: &History, finals: &Finals, order: Option<&Order>) -> Vec<(Row, Fate)> {
+pub fn fates(history: &History, finals: &Finals, order: Option<&Order>) -> Vec<(Row, WriteFate)> {
     let judged = LossAnalysis::new(history, finals, order);
     let operations = history.operations().iter().enumerate();
     let acknowledged = operations.filter(|(_, operation)| happened(operation) && left(operation).is_some());
@@ -143,11 +143,11 @@ impl<'a> LossAnalysis<'a> {
         Self { history, finals, places, causes, writes }
     }
 
-    fn fate(&self, row: Row, write: &Operation) -> Option<Fate> {
+    fn fate(&self, row: Row, write: &Operation) -> Option<WriteFate> {
         let finals = self.finals.0.get(&write.key)?;
         let value = left(write)?;
         if finals.contains(value) {
-            return Some(Fate::Stands);
+            return Some(WriteFate::Stands);
         }
         let others =
             || self.writes.get(&write.key).into_iter().flatten().copied().filter(|other| *other != row);
@@ -156,14 +156,14 @@ impl<'a> LossAnalysis<'a> {
         };
         let later = |other: &Row| self.precedes(row, *other);
         if let Some(by) = others().filter(stands).find(later).or_else(|| others().find(later)) {
-            return Some(Fate::Superseded { by });
+            return Some(WriteFate::Superseded { by });
         }
         let won = others()
             .filter(stands)
             .find(|other| !self.precedes(*other, row) && self.ordered(*other, row).unwrap_or(true));
         Some(match won {
-            Some(to) => Fate::LostATie { to },
-            None => Fate::Lost { stands: others().find(stands) },
+            Some(to) => WriteFate::LostATie { to },
+            None => WriteFate::Lost { stands: others().find(stands) },
         })
     }
 
@@ -182,14 +182,14 @@ impl<'a> LossAnalysis<'a> {
 
 impl Count {
     /// Counts fates.
-    pub fn of(fates: &[(Row, Fate)]) -> Self {
+    pub fn of(fates: &[(Row, WriteFate)]) -> Self {
         let mut count = Self::default();
         for (_, fate) in fates {
             match fate {
-                Fate::Stands => count.stand += 1,
-                Fate::Superseded { .. } => count.superseded += 1,
-                Fate::LostATie { .. } => count.lost_ties += 1,
-                Fate::Lost { .. } | Fate::LostBefore { .. } => count.lost += 1,
+                WriteFate::Stands => count.stand += 1,
+                WriteFate::Superseded { .. } => count.superseded += 1,
+                WriteFate::LostATie { .. } => count.lost_ties += 1,
+                WriteFate::Lost { .. } | WriteFate::LostBefore { .. } => count.lost += 1,
             }
         }
         count
@@ -221,24 +221,24 @@ impl Count {
 }
 
 /// Describes the fate of one write in a sentence.
-pub fn sentence(names: &dyn Names, history: &History, row: Row, fate: Fate) -> String {
+pub fn sentence(names: &dyn Names, history: &History, row: Row, fate: WriteFate) -> String {
     let write = words::operation(names, history, row);
     let name = |row: Row| words::operation(names, history, row);
     match fate {
-        Fate::Stands => say!("{write} survives", write),
-        Fate::Superseded { by } => say!("{write} was superseded by {other}", write, other = name(by)),
-        Fate::LostATie { to } => {
+        WriteFate::Stands => say!("{write} survives", write),
+        WriteFate::Superseded { by } => say!("{write} was superseded by {other}", write, other = name(by)),
+        WriteFate::LostATie { to } => {
             let winner = name(to);
             say!("{write} was acknowledged but lost a tie to {winner}, which was concurrent", write, winner)
         }
-        Fate::Lost { stands: Some(other) } => {
+        WriteFate::Lost { stands: Some(other) } => {
             let other = name(other);
             say!("{write} was acknowledged but lost: {other} survives, though it is not newer", write, other)
         }
-        Fate::Lost { stands: None } => {
+        WriteFate::Lost { stands: None } => {
             say!("{write} was acknowledged but lost: no other write took its place", write)
         }
-        Fate::LostBefore { next } => {
+        WriteFate::LostBefore { next } => {
             say!(
                 "{write} was acknowledged but lost: no server had it before {other}",
                 write,

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use netsplit_checkers::history::Row;
-use netsplit_checkers::lost::Fate;
+use netsplit_checkers::lost::WriteFate;
 use netsplit_sim::describe::Replicas;
 use netsplit_sim::history::{Moment, OpRow, Outcome, Value};
 use netsplit_sim::id::Step;
@@ -19,7 +19,7 @@ struct KeyWrites {
 }
 
 /// The hidden losses as known after `step`, when the servers hold `replicas`. They are ordered by key.
-pub(super) fn hidden_losses(rows: &[OpRow], step: Step, replicas: &Replicas) -> Vec<(Row, Fate)> {
+pub(super) fn hidden_losses(rows: &[OpRow], step: Step, replicas: &Replicas) -> Vec<(Row, WriteFate)> {
     if rows.iter().all(|row| row.replaces.is_none()) {
         return Vec::new();
     }
@@ -37,7 +37,7 @@ pub(super) fn hidden_losses(rows: &[OpRow], step: Step, replicas: &Replicas) -> 
         for number in replicas.get(&key).into_iter().flat_map(BTreeMap::values).flatten() {
             writes.reappears(Value::Number(*number));
         }
-        losses.extend(writes.missing.into_values().map(|[row, next]| (row, Fate::LostBefore { next })));
+        losses.extend(writes.missing.into_values().map(|[row, next]| (row, WriteFate::LostBefore { next })));
     }
     losses
 }

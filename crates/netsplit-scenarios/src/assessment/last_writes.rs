@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_checkers::history::{History, Row};
-use netsplit_checkers::lost::{self, Fate, Finals};
+use netsplit_checkers::lost::{self, Finals, WriteFate};
 use netsplit_sim::describe::Replicas;
 use netsplit_sim::history::{Function, OpRow, Outcome, Value};
 use netsplit_sim::id::Step;
@@ -23,7 +23,7 @@ pub(super) struct LastWrites {
     rows: Vec<Row>,
     finals: Finals,
     /// The losses that a later write has hidden, by their rows in the whole history.
-    hidden: Vec<(Row, Fate)>,
+    hidden: Vec<(Row, WriteFate)>,
 }
 
 /// What is known about one key, from its latest operations backwards.
@@ -84,13 +84,17 @@ impl LastWrites {
     }
 
     /// The writes that are lost or have lost a tie, by their rows in the whole history.
-    pub(super) fn gone(&self) -> impl Iterator<Item = (Row, Fate)> {
+    pub(super) fn gone(&self) -> impl Iterator<Item = (Row, WriteFate)> {
         let fates = lost::fates(&self.history, &self.finals, None);
         let mut gone = Vec::from_iter(fates.into_iter().filter_map(|(row, fate)| {
             let fate = match fate {
-                Fate::LostATie { to } => Fate::LostATie { to: self.rows[to] },
-                Fate::Lost { stands } => Fate::Lost { stands: stands.map(|other| self.rows[other]) },
-                Fate::Stands | Fate::Superseded { .. } | Fate::LostBefore { .. } => return None,
+                WriteFate::LostATie { to } => WriteFate::LostATie { to: self.rows[to] },
+                WriteFate::Lost { stands } => {
+                    WriteFate::Lost { stands: stands.map(|other| self.rows[other]) }
+                }
+                WriteFate::Stands | WriteFate::Superseded { .. } | WriteFate::LostBefore { .. } => {
+                    return None;
+                }
             };
             Some((self.rows[row], fate))
         }));

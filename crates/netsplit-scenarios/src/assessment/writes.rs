@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::error::Error;
 
 use netsplit_checkers::history::Row;
-use netsplit_checkers::lost::Fate;
+use netsplit_checkers::lost::WriteFate;
 use netsplit_sim::describe::{Panel, Replicas, Window};
 use netsplit_sim::history::{Function, OpRow, Outcome, Value};
 use netsplit_sim::intervention::Intervention;
@@ -21,7 +21,7 @@ use crate::registry::judge;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Writes {
     /// Those that are lost, or have lost to a concurrent write, by their rows in the history.
-    pub gone: Vec<(Row, Fate)>,
+    pub gone: Vec<(Row, WriteFate)>,
     /// The rows of those that a crashed server may still bring back.
     pub stranded: Vec<Row>,
     /// Why a write that is not `gone` may be lost all the same.
@@ -69,7 +69,7 @@ impl Writes {
     }
 
     /// The lost ones.
-    pub fn lost(&self) -> impl Iterator<Item = (Row, Fate)> {
+    pub fn lost(&self) -> impl Iterator<Item = (Row, WriteFate)> {
         self.gone.iter().copied().filter(|(_, fate)| fate.is_loss())
     }
 
@@ -81,14 +81,14 @@ impl Writes {
     /// Without knowledge of what is `returning`, any write may. So may one whose key no running replica has, since a
     /// hint could hold it.
     fn set_stranded_aside(&mut self, rows: &[OpRow], running: &Replicas, returning: Option<&Replicas>) {
-        let may_return = |(row, fate): &mut (Row, Fate)| {
+        let may_return = |(row, fate): &mut (Row, WriteFate)| {
             let write = rows[*row].operation;
             let has_it = |replicas: &Replicas| {
                 let mut held = replicas.get(&write.key).into_iter().flat_map(BTreeMap::values).flatten();
                 held.any(|number| Value::Number(*number) == write.value)
             };
             let has_vanished = running.get(&write.key).is_none_or(|held| held.values().all(Vec::is_empty));
-            matches!(fate, Fate::Lost { .. }) && (has_vanished || returning.is_none_or(has_it))
+            matches!(fate, WriteFate::Lost { .. }) && (has_vanished || returning.is_none_or(has_it))
         };
         self.stranded = self.gone.extract_if(.., may_return).map(|(row, _)| row).collect();
         let doubt = if returning.is_some() { Doubt::Stranded } else { Doubt::CannotRestart };

@@ -2,9 +2,9 @@
 
 use std::ops::Range;
 
-use super::area::Area;
 use super::fitted::LEADING;
 use super::layout::{Arrow, Diagram, FONT_SIZE, HEAD_HEIGHT, SUBSCRIPT_DROP, Span, SpanKind, Text};
+use super::rect::TurnedRect;
 use super::story::{Aspect, Cell, Ending, Fate, TextStyle};
 use crate::geometry::Point;
 use crate::svg::element::{Content, Element, element};
@@ -149,13 +149,13 @@ fn rounded(corners: [Point; 4]) -> String {
 }
 
 /// The transformation that turns an area's content about its centre, unless it is upright.
-fn turn(area: &Area) -> Option<String> {
+fn turn(area: &TurnedRect) -> Option<String> {
     let degrees = area.direction.y.atan2(area.direction.x).to_degrees();
     (area.direction.y != 0.0)
         .then(|| ["rotate(", &num(degrees), " ", &num(area.centre.x), " ", &num(area.centre.y), ")"].concat())
 }
 
-fn frame(area: &Area, class: Option<&'static str>, radius: Option<f64>) -> Content {
+fn frame(area: &TurnedRect, class: Option<&'static str>, radius: Option<f64>) -> Content {
     let corner = area.centre - Point::new(area.width, area.height) * 0.5;
     element!(
         "rect",
@@ -171,7 +171,7 @@ fn frame(area: &Area, class: Option<&'static str>, radius: Option<f64>) -> Conte
 }
 
 /// Hides the lanes behind a text.
-fn ground(area: &Area) -> Content {
+fn ground(area: &TurnedRect) -> Content {
     frame(area, Some("diagram-ground"), None)
 }
 
@@ -208,7 +208,7 @@ fn text(Text { words, area, is_flush_left, .. }: &Text) -> Content {
 
 /// A subscript is a text of its own, because viewers disagree on how to centre a `tspan`. A discarded value has its
 /// cross on a corner, where it hides no letter.
-fn cell(cell: &Cell, area: &Area, is_discarded: bool) -> Content {
+fn cell(cell: &Cell, area: &TurnedRect, is_discarded: bool) -> Content {
     let class = [
         Some("diagram-cell"),
         cell.colour,

@@ -3,8 +3,8 @@
 //! A label never covers a box or other words. Among the places beside its arrows, it takes the one that hides least.
 //! If a line would run through it even there, its caller can make more room.
 
-use super::area::{Area, Areas};
 use super::layout::{Arrow, Diagram, FONT_SIZE, LINE_HEIGHT, SpanKind, Text};
+use super::rect::{RectIndex, TurnedRect};
 use super::story::{Fate, TextStyle};
 use crate::geometry::Point;
 
@@ -29,10 +29,10 @@ mod cost {
 }
 
 struct Obstacles {
-    words: Areas,
+    words: RectIndex,
     /// What no label may hide: arrows, bars and a snapshot's cut.
-    lines: Areas,
-    walls: Areas,
+    lines: RectIndex,
+    walls: RectIndex,
     lanes: Vec<f64>,
     /// The left and the right edge of the room for labels.
     edges: [f64; 2],
@@ -41,7 +41,12 @@ struct Obstacles {
 /// Adds the labels, given each arrow's [group](super::story::Message::group) and words. `taken` has all boxes and other
 /// words, and `left` is where the room of the lanes begins. Returns the groups whose labels have found no clear place
 /// beside their arrows.
-pub(crate) fn place(diagram: &mut Diagram, labels: &[(usize, &str)], taken: Areas, left: f64) -> Vec<usize> {
+pub(crate) fn place(
+    diagram: &mut Diagram,
+    labels: &[(usize, &str)],
+    taken: RectIndex,
+    left: f64,
+) -> Vec<usize> {
     let mut crowded = Vec::new();
     let mut obstacles = Obstacles::new(diagram, taken, left);
     let mut groups = vec![Vec::new(); labels.len()];
@@ -81,20 +86,20 @@ pub(crate) fn place(diagram: &mut Diagram, labels: &[(usize, &str)], taken: Area
 }
 
 impl Obstacles {
-    fn new(diagram: &Diagram, words: Areas, left: f64) -> Self {
-        let (mut lines, mut walls) = <(Areas, Areas)>::default();
+    fn new(diagram: &Diagram, words: RectIndex, left: f64) -> Self {
+        let (mut lines, mut walls) = <(RectIndex, RectIndex)>::default();
         diagram.arrows.iter().flat_map(Arrow::areas).for_each(|area| lines.add(area));
         for [from, to] in diagram.arrows.iter().filter_map(|arrow| arrow.parts().last()) {
             let base = to.towards(from, HEAD / from.distance(to).max(HEAD));
-            lines.add(Area { height: 4.0, ..Area::of_line(base, to) });
+            lines.add(TurnedRect { height: 4.0, ..TurnedRect::of_line(base, to) });
         }
         // A round corner leaves the straight parts.
         let corners = diagram.arrows.iter().filter_map(|arrow| arrow.bends).flatten();
-        corners.for_each(|corner| lines.add(Area::upright(corner, 8.0, 8.0)));
-        diagram.cut.iter().for_each(|[from, to]| lines.add(Area::of_arrow(*from, *to)));
+        corners.for_each(|corner| lines.add(TurnedRect::upright(corner, 8.0, 8.0)));
+        diagram.cut.iter().for_each(|[from, to]| lines.add(TurnedRect::of_arrow(*from, *to)));
         for span in &diagram.spans {
             let centre = Point::new(span.x, span.top.midpoint(span.bottom));
-            let area = Area::upright(centre, 6.0, span.bottom - span.top);
+            let area = TurnedRect::upright(centre, 6.0, span.bottom - span.top);
             match span.kind {
                 SpanKind::Request(_) | SpanKind::Bar => lines.add(area),
                 SpanKind::Wall(_) | SpanKind::Fence(_) => walls.add(area),
@@ -106,8 +111,8 @@ impl Obstacles {
     }
 
     /// The cheapest free place beside one of these arrows, below the top of their section, with its cost.
-    fn best(&self, arrows: &[Arrow], width: f64, diagram: &Diagram, top: f64) -> Option<(f64, Area)> {
-        let mut best: Option<(f64, Area)> = None;
+    fn best(&self, arrows: &[Arrow], width: f64, diagram: &Diagram, top: f64) -> Option<(f64, TurnedRect)> {
+        let mut best: Option<(f64, TurnedRect)> = None;
         // If a fan arrives only on one side, its label belongs there.
         let is_rightward = |arrow: &Arrow| arrow.to.x > arrow.from.x;
         let is_in_vain = |arrow: &Arrow| {
@@ -128,12 +133,12 @@ impl Obstacles {
         best
     }
 
-    fn is_free(&self, area: &Area) -> bool {
+    fn is_free(&self, area: &TurnedRect) -> bool {
         let [first, last] = area.bounds();
         first.x >= self.edges[0] && last.x <= self.edges[1] && self.words.overlapping(area).next().is_none()
     }
 
-    fn cost(&self, area: &Area) -> f64 {
+    fn cost(&self, area: &TurnedRect) -> f64 {
         let [first, last] = area.bounds();
         let lanes = self.lanes.iter().filter(|x| (first.x + 2.0..last.x - 2.0).contains(*x)).count();
         let touched = [(&self.lines, cost::LINE), (&self.walls, cost::WALL)];
@@ -142,14 +147,14 @@ impl Obstacles {
     }
 
     /// The search ends, because there is nothing below the diagram.
-    fn nearest_free(&self, near: Point, width: f64) -> Area {
+    fn nearest_free(&self, near: Point, width: f64) -> TurnedRect {
         let [left, right] = [self.edges[0] + width / 2.0, self.edges[1] - width / 2.0];
         let mut distance = 0.0;
         loop {
             for shift in [0.0, -0.6, 0.6, -1.2, 1.2] {
                 for y in [near.y - distance, near.y + distance].into_iter().filter(|y| *y >= HEIGHT) {
                     let x = (near.x + shift * width).max(left).min(right);
-                    let area = Area::upright(Point::new(x, y), width, HEIGHT);
+                    let area = TurnedRect::upright(Point::new(x, y), width, HEIGHT);
                     if self.words.overlapping(&area).next().is_none() {
                         return area;
                     }
@@ -161,14 +166,14 @@ impl Obstacles {
 }
 
 /// The places for a label beside an arrow, each with what it costs even if it touches nothing.
-fn places(arrow: &Arrow, width: f64, pitch: f64) -> Vec<(f64, Area)> {
-    let line = Area::of_line(arrow.from, arrow.to);
+fn places(arrow: &Arrow, width: f64, pitch: f64) -> Vec<(f64, TurnedRect)> {
+    let line = TurnedRect::of_line(arrow.from, arrow.to);
     let across = (arrow.to.x - arrow.from.x).abs();
     let mut places = Vec::new();
     let beside = |share: f64, own: f64| {
         [(1.0, 0.0), (-1.0, cost::BELOW)].map(|(side, extra)| {
             let centre = arrow.from.towards(arrow.to, share) + line.normal() * (side * OFFSET);
-            (own + extra, Area { centre, width, height: HEIGHT, ..line })
+            (own + extra, TurnedRect { centre, width, height: HEIGHT, ..line })
         })
     };
     if arrow.fate == Fate::Late {

@@ -2,9 +2,9 @@
 
 use netsplit_sim::id::{MessageId, NodeId, Step, WallId};
 
-use super::area::Area;
 use super::fitted::{Fitted, LEAST_SCALE};
 use super::labels;
+use super::rect::TurnedRect;
 use super::rows::{Placed, Reservations, Rows};
 use super::story::{
     Aspect, Cell, Change, Ending, Fate, Lane, Message, Numbered, Remark, Section, Story, TextStyle,
@@ -105,9 +105,9 @@ impl Arrow {
     }
 
     /// The room that it takes, with the cross at its end if it is lost.
-    pub(crate) fn areas(&self) -> impl Iterator<Item = Area> + use<> {
-        let cross = self.fate.is_lost().then(|| Area::upright(self.to, 7.0, 7.0));
-        self.parts().map(|[from, to]| Area::of_line(from, to)).chain(cross)
+    pub(crate) fn areas(&self) -> impl Iterator<Item = TurnedRect> + use<> {
+        let cross = self.fate.is_lost().then(|| TurnedRect::upright(self.to, 7.0, 7.0));
+        self.parts().map(|[from, to]| TurnedRect::of_line(from, to)).chain(cross)
     }
 }
 
@@ -121,7 +121,7 @@ pub struct PlacedBox {
     /// The part.
     pub aspect: Aspect,
     /// Its cells.
-    pub cells: Vec<(Cell, Area)>,
+    pub cells: Vec<(Cell, TurnedRect)>,
 }
 
 /// One line of text.
@@ -130,7 +130,7 @@ pub struct Text {
     /// The words, and how they are set.
     pub words: Remark,
     /// The room that they take. They shrink if it is narrower than they are.
-    pub area: Area,
+    pub area: TurnedRect,
     /// Whether they begin at its left edge. Otherwise they are centred.
     pub is_flush_left: bool,
     /// For a label, the [group](super::story::Message::group) of its messages.

@@ -8,13 +8,12 @@
 //! | a snapshot's cut, a lease's bar, discarded writes and timestamps | `marks`, `clocks` |
 //! | where it all is | [`layout`], with `rows` for the heights, `cuts` for the walls, `snapshot` for a snapshot's cut and `labels` for the words on arrows |
 //! | breaking words into lines between two lanes | `fitted` |
-//! | rectangles that must not overlap | [`area`] |
+//! | rectangles that must not overlap | [`rect`] |
 //! | elements for the page and for files, styled by `diagram.css` | [`draw`] |
 //!
 //! Only the second and third steps know of a run, and none knows an algorithm.
 
 pub(crate) mod answers;
-pub mod area;
 mod clocks;
 pub(crate) mod cuts;
 pub mod draw;
@@ -23,6 +22,7 @@ pub(crate) mod labels;
 pub(crate) mod lanes;
 pub mod layout;
 mod marks;
+pub mod rect;
 mod rows;
 pub(crate) mod servers;
 mod snapshot;

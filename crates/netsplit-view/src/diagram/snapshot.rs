@@ -1,8 +1,8 @@
 //! The line of a snapshot's cut. Only the messages in transit cross it.
 
-use super::area::{Area, Areas};
 use super::layout::{Arrow, Diagram};
 use super::marks::Marked;
+use super::rect::{RectIndex, TurnedRect};
 use super::story::Fate;
 use crate::geometry::{Point, intersection};
 
@@ -16,7 +16,7 @@ const BREAK: f64 = 8.0;
 ///
 /// If the author has ordered the lanes, a message between two servers that have not recorded their state may pass the
 /// lane of one that has. No line can avoid that arrow, so the cut is broken around it too.
-pub(crate) fn add_cut(diagram: &mut Diagram, lanes: &[Marked], taken: &Areas) -> Vec<usize> {
+pub(crate) fn add_cut(diagram: &mut Diagram, lanes: &[Marked], taken: &RectIndex) -> Vec<usize> {
     let points = diagram.lanes.iter().zip(lanes).map(|(lane, marked)| Some(Point::new(lane.x, marked.cut?)));
     let points = Vec::from_iter(points);
     let is_future = |at: Point| points.iter().flatten().any(|cut| cut.x == at.x && cut.y < at.y);
@@ -26,7 +26,7 @@ pub(crate) fn add_cut(diagram: &mut Diagram, lanes: &[Marked], taken: &Areas) ->
         arrow.parts().any(|[from, to]| intersection(from, to, one, other).is_some())
     };
     let cost = |part: &[Point; 2]| {
-        100 * taken.overlapping(&Area::of_arrow(part[0], part[1])).count()
+        100 * taken.overlapping(&TurnedRect::of_arrow(part[0], part[1])).count()
             + arrows.iter().filter(|(_, arrow)| crosses(arrow, *part)).count()
     };
     let overhang = Point::new(OVERHANG, 0.0);
@@ -68,7 +68,7 @@ fn apart_from(arrow: &Arrow, [from, to]: [Point; 2]) -> Vec<[Point; 2]> {
     let points = Vec::from_iter((0..=steps as u32).map(|step| from.towards(to, f64::from(step) / steps)));
     let areas = Vec::from_iter(arrow.areas());
     let is_near =
-        |at: &Point| areas.iter().any(|it| it.overlaps(&Area::upright(*at, 2.0 * BREAK, 2.0 * BREAK)));
+        |at: &Point| areas.iter().any(|it| it.overlaps(&TurnedRect::upright(*at, 2.0 * BREAK, 2.0 * BREAK)));
     let ends = |piece: &[Point]| if let [first, .., last] = *piece { Some([first, last]) } else { None };
     points.split(is_near).filter_map(ends).collect()
 }

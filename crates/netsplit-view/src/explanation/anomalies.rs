@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_checkers::lost::Fate;
+use netsplit_checkers::lost::WriteFate;
 use netsplit_checkers::search::Budget;
 use netsplit_checkers::verdict::{Consistency, Reason};
 use netsplit_checkers::words;
@@ -277,7 +277,7 @@ impl Case {
         let rows = Coverage::of(&*self.run).rows;
         let gone = Writes::of(&*self.run).gone;
         let Some((row, fate)) =
-            gone.iter().find(|(_, fate)| matches!(fate, Fate::Lost { .. })).or(gone.first())
+            gone.iter().find(|(_, fate)| matches!(fate, WriteFate::Lost { .. })).or(gone.first())
         else {
             // Where the replicas are not shown, a read is the proof.
             let read = self.latest_stale_read().cloned().ok_or(Unexplained::Nothing)?;
@@ -285,7 +285,9 @@ impl Case {
         };
         let write = rows[*row].clone();
         let winner = match *fate {
-            Fate::Lost { stands: Some(other) } | Fate::LostATie { to: other } => Some(rows[other].clone()),
+            WriteFate::Lost { stands: Some(other) } | WriteFate::LostATie { to: other } => {
+                Some(rows[other].clone())
+            }
             _ => None,
         };
         if fate.is_loss() {

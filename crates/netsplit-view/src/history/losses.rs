@@ -1,7 +1,7 @@
 //! Acknowledged writes that were lost. They are reported only once replicas agree, because nothing is final until then.
 
 use netsplit_checkers::history::{Outcome, Request, Row};
-use netsplit_checkers::lost::{self, Count, Fate};
+use netsplit_checkers::lost::{self, Count, WriteFate};
 use netsplit_scenarios::assessment::{Coverage, Writes};
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::run::Run;
@@ -14,7 +14,7 @@ pub struct Losses {
     /// The number of writes with each fate.
     pub count: Count,
     /// Each lost write and its fate.
-    pub lost: Vec<(Row, Fate)>,
+    pub lost: Vec<(Row, WriteFate)>,
 }
 
 impl Losses {
@@ -44,7 +44,7 @@ impl Losses {
 
     /// Describes each lost write in a sentence.
     pub fn told(&self, account: &Account) -> Vec<String> {
-        let told = |(row, fate): &(Row, Fate)| lost::sentence(account, &account.history, *row, *fate);
+        let told = |(row, fate): &(Row, WriteFate)| lost::sentence(account, &account.history, *row, *fate);
         self.lost.iter().map(told).collect()
     }
 }

@@ -9,9 +9,9 @@ use netsplit_scenarios::sequence::transcript::history::{
 use netsplit_words::say;
 
 use super::figure::{self, Figure};
-use crate::diagram::area::Area;
 use crate::diagram::draw;
 use crate::diagram::layout::{Diagram, LINE_HEIGHT, MARGIN, Text};
+use crate::diagram::rect::TurnedRect;
 use crate::diagram::story::{Remark, TextStyle};
 use crate::geometry::Point;
 use crate::svg::path_data::path;
@@ -104,7 +104,7 @@ struct Drawing<'a> {
 
 impl Drawing<'_> {
     fn write(&mut self, words: Remark, centre: Point) {
-        let area = Area::upright(centre, words.style.width(&words.text), LINE_HEIGHT - 3.0);
+        let area = TurnedRect::upright(centre, words.style.width(&words.text), LINE_HEIGHT - 3.0);
         self.diagram.texts.push(Text { words, area, is_flush_left: false, group: None });
     }
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use netsplit_checkers::history::{History, Operation, Row};
-use netsplit_checkers::lost::{self, Fate};
+use netsplit_checkers::lost::{self, WriteFate};
 use netsplit_scenarios::assessment::{Coverage, Doubt, Writes};
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::describe::Replicas;
@@ -40,9 +40,9 @@ pub(super) fn finding(run: &dyn Run, replicas: &Replicas) -> Option<Finding> {
 }
 
 /// Describes a loss from the one or two operations that it names, since converting the whole history takes too long.
-fn sentence(names: &Account, operation: &dyn Fn(Row) -> Operation, row: Row, mut fate: Fate) -> String {
+fn sentence(names: &Account, operation: &dyn Fn(Row) -> Operation, row: Row, mut fate: WriteFate) -> String {
     let (mut operations, mut own) = (vec![operation(row)], 0);
-    if let Fate::Lost { stands: Some(other) } | Fate::LostBefore { next: other } = &mut fate {
+    if let WriteFate::Lost { stands: Some(other) } | WriteFate::LostBefore { next: other } = &mut fate {
         // A history is in the order of its calls.
         own = usize::from(*other < row);
         operations.insert(1 - own, operation(*other));

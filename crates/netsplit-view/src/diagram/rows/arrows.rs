@@ -4,9 +4,9 @@
 //! arrive together end in one point, so that they do not cross.
 
 use super::{GAP, Rows};
-use crate::diagram::area::Area;
 use crate::diagram::cuts;
 use crate::diagram::layout::Arrow;
+use crate::diagram::rect::TurnedRect;
 use crate::diagram::story::{Fate, TextStyle};
 use crate::geometry::Point;
 
@@ -89,7 +89,7 @@ impl Rows<'_> {
         loop {
             y = self.clear_of_arrows(lane, y);
             let lowest = self.aim(fan, y);
-            let is_hit = |area: &Area| self.taken.overlapping(area).next().is_some();
+            let is_hit = |area: &TurnedRect| self.taken.overlapping(area).next().is_some();
             if !fan.iter().flat_map(|message| self.diagram.arrows[*message].areas()).any(|it| is_hit(&it)) {
                 self.tracks[lane].y = y;
                 self.last_loss = lowest;
@@ -232,7 +232,7 @@ impl Rows<'_> {
         const LONGEST: f64 = 800.0;
         let Arrow { from, bends, to, .. } = self.arriving(message, y);
         let from = bends.map_or(from, |[_, second]| second);
-        to.y - from.y > LONGEST || self.taken.overlapping(&Area::of_arrow(from, to)).next().is_some()
+        to.y - from.y > LONGEST || self.taken.overlapping(&TurnedRect::of_arrow(from, to)).next().is_some()
     }
 
     /// The height at which messages arrive. Arriving a little later may let a straight arrow pass what is in its way.
@@ -254,8 +254,8 @@ impl Rows<'_> {
         let ends =
             Vec::from_iter(self.diagram.arrows.iter().flat_map(|it| [it.from, it.to]).filter(is_between));
         let passed = |y: &f64| {
-            let line = Area::of_line(from, Point::new(to.x, *y));
-            ends.iter().filter(|end| Area::upright(**end, 8.0, 12.0).overlaps(&line)).count()
+            let line = TurnedRect::of_line(from, Point::new(to.x, *y));
+            ends.iter().filter(|end| TurnedRect::upright(**end, 8.0, 12.0).overlaps(&line)).count()
         };
         free.min_by_key(passed).unwrap_or(first)
     }

@@ -10,10 +10,10 @@ mod words;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::say;
 
-use super::area::Areas;
 use super::cuts::{self, Shape};
 use super::layout::{Arrow, Diagram, LINE_HEIGHT, Span, SpanKind};
 use super::marks::Marked;
+use super::rect::RectIndex;
 use super::snapshot;
 use super::story::{Aspect, Change, Cut, Ending, Event, Story, TextStyle};
 use crate::geometry::Point;
@@ -52,7 +52,7 @@ struct Track {
 pub(crate) struct Placed {
     pub(crate) diagram: Diagram,
     /// All boxes and words.
-    pub(crate) taken: Areas,
+    pub(crate) taken: RectIndex,
     /// The messages whose straight arrows touch one of those, or cross a cut although they are not in transit.
     pub(crate) blocked: Vec<usize>,
     /// For each group of messages, whether it has its label.
@@ -63,7 +63,7 @@ pub(crate) struct Rows<'a> {
     story: &'a Story,
     reserved: &'a [Reservations],
     diagram: Diagram,
-    taken: Areas,
+    taken: RectIndex,
     blocked: Vec<usize>,
     is_labelled: Vec<bool>,
     shapes: Vec<Shape>,
@@ -105,7 +105,7 @@ impl<'a> Rows<'a> {
             story,
             reserved,
             diagram,
-            taken: Areas::default(),
+            taken: RectIndex::default(),
             blocked: Vec::new(),
             is_labelled: vec![false; story.messages.len()],
             shapes: story.cuts.iter().map(|cut| cuts::shape(&story.lanes, cut)).collect(),

@@ -4,10 +4,10 @@
 use netsplit_sim::run::Status;
 
 use super::{GAP, Rows};
-use crate::diagram::area::Area;
 use crate::diagram::draw;
 use crate::diagram::fitted::{Fitted, LEADING};
 use crate::diagram::layout::{Arrow, LINE_HEIGHT, MARGIN, PlacedBox, SpanKind, Text, wrapped};
+use crate::diagram::rect::TurnedRect;
 use crate::diagram::story::{Aspect, Cell, Cut, Event, Remark, TextStyle};
 use crate::geometry::Point;
 
@@ -37,12 +37,12 @@ impl Rows<'_> {
         let [left, right] = self.room(lane);
         let x = x.max(left + width / 2.0).min(right - width / 2.0);
         let mut area =
-            Area::upright(Point::new(x, self.tracks[lane].y + GAP + height / 2.0), width + 2.0, height);
+            TurnedRect::upright(Point::new(x, self.tracks[lane].y + GAP + height / 2.0), width + 2.0, height);
         let lines = Vec::from_iter(self.nearby().flat_map(Arrow::areas));
-        let is_hit = |area: &Area| {
+        let is_hit = |area: &TurnedRect| {
             self.taken.overlapping(area).next().is_some() || lines.iter().any(|line| line.overlaps(area))
         };
-        while is_hit(&Area { height: height + 1.0, ..area }) {
+        while is_hit(&TurnedRect { height: height + 1.0, ..area }) {
             area.centre.y += 2.0;
         }
         self.taken.add(area);
@@ -80,7 +80,7 @@ impl Rows<'_> {
         let is_stack = areas.iter().all(|(corner, _)| corner.x == 0.0);
         let placed = |(cell, (corner, own)): (&Cell, (Point, Point))| {
             let own = if is_stack { Point::new(size.x, own.y) } else { own };
-            (cell.clone(), Area::upright(origin + corner + own * 0.5, own.x, own.y))
+            (cell.clone(), TurnedRect::upright(origin + corner + own * 0.5, own.x, own.y))
         };
         let cells = cells.iter().zip(areas).map(placed).collect();
         self.diagram.boxes.push(PlacedBox { node: event.node, step: event.at.step, aspect, cells });
@@ -168,7 +168,7 @@ impl Rows<'_> {
     fn add_lines(&mut self, words: Fitted, style: TextStyle, mut centre: Point, group: Option<usize>) {
         centre.y -= words.extra_height() / 2.0;
         for line in words.lines {
-            let area = Area::upright(centre, words.scale * style.width(&line), LEADING);
+            let area = TurnedRect::upright(centre, words.scale * style.width(&line), LEADING);
             self.diagram.texts.push(Text { words: style.of(line), area, is_flush_left: false, group });
             centre.y += LEADING;
         }
@@ -232,12 +232,12 @@ impl Rows<'_> {
         let [left, room] = self.room_for_sentences([edges[0] + MARGIN, edges[1] - MARGIN], unbroken);
         if let Some(number) = number {
             let centre = Point::new(left + NUMBER_RADIUS, y + LINE_HEIGHT / 2.0);
-            self.taken.add(Area::upright(centre, 2.0 * NUMBER_RADIUS, 2.0 * NUMBER_RADIUS));
+            self.taken.add(TurnedRect::upright(centre, 2.0 * NUMBER_RADIUS, 2.0 * NUMBER_RADIUS));
             self.diagram.marks.extend(draw::numbered("diagram-point", centre, NUMBER_RADIUS, number));
         }
         for line in wrapped(remarks, room - indent) {
             let width = line.style.width(&line.text);
-            let area = Area::upright(
+            let area = TurnedRect::upright(
                 Point::new(left + indent + width / 2.0, y + LINE_HEIGHT / 2.0),
                 width,
                 LINE_HEIGHT,

@@ -8,7 +8,7 @@ use netsplit_scenarios::sequence::transcript::messages::{
 };
 
 use super::{CLEARANCE, Placer, STEP};
-use crate::diagram::area::{Area, Areas};
+use crate::diagram::rect::{RectIndex, TurnedRect};
 use crate::geometry::Point;
 
 /// Where a cut passes a lane.
@@ -125,10 +125,10 @@ fn passing(placer: &Placer<'_>, cut: &Cut, x: f64) -> Passing {
 }
 
 /// The line through these corners, with a gap for any words that have found no place beside it.
-pub(super) fn strokes(corners: &[Point], words: &Areas) -> Vec<Vec<Point>> {
+pub(super) fn strokes(corners: &[Point], words: &RectIndex) -> Vec<Vec<Point>> {
     /// A gap is a multiple of this length.
     const PIECE: f64 = 3.0;
-    let is_free = |from: Point, to: Point| words.overlapping(&Area::of_line(from, to)).next().is_none();
+    let is_free = |from: Point, to: Point| words.overlapping(&TurnedRect::of_line(from, to)).next().is_none();
     let mut strokes: Vec<Vec<Point>> = Vec::new();
     for &[start, end] in corners.array_windows() {
         let pieces = if is_free(start, end) { 1 } else { (start.distance(end) / PIECE).ceil() as u32 };

@@ -17,10 +17,10 @@ use self::columns::{Block, Columns, PITCHES};
 use self::description::description;
 use self::spread::spread;
 use super::figure::Figure;
-use crate::diagram::area::{Area, Areas};
 use crate::diagram::cuts::{self, Shape};
 use crate::diagram::fitted::LEADING;
 use crate::diagram::layout::{Arrow, Diagram, LINE_HEIGHT, MARGIN, Span, SpanKind, Text};
+use crate::diagram::rect::{RectIndex, TurnedRect};
 use crate::diagram::story::{Cut, Fate, Remark, TextStyle};
 use crate::diagram::{draw, labels};
 use crate::geometry::Point;
@@ -75,8 +75,8 @@ struct Placer<'a> {
     down: Vec<Option<f64>>,
     /// The partitions that stand, each with its top.
     walls: Vec<(Cut, Shape, f64)>,
-    words: Areas,
-    lines: Areas,
+    words: RectIndex,
+    lines: RectIndex,
 }
 
 impl<'a> Placer<'a> {
@@ -98,8 +98,8 @@ impl<'a> Placer<'a> {
             notes: Vec::new(),
             arrows: Vec::new(),
             walls: Vec::new(),
-            words: Areas::default(),
-            lines: Areas::default(),
+            words: RectIndex::default(),
+            lines: RectIndex::default(),
         }
     }
 
@@ -210,16 +210,16 @@ impl<'a> Placer<'a> {
     /// A place at or a little below this one, where no arrow passes the dot, and its own arrow passes no other.
     fn clear_place(&self, least: Point, from: Option<Point>) -> Point {
         const TRIES: u8 = 8;
-        let around = |dot: Point| Area::upright(dot, CLEARANCE, 2.0 * CLEARANCE);
+        let around = |dot: Point| TurnedRect::upright(dot, CLEARANCE, 2.0 * CLEARANCE);
         let touched = |dot: &Point| {
             let passes = |other: &&Point| {
                 from.is_some_and(|from| {
                     (other.x - from.x) * (other.x - dot.x) < 0.0
-                        && Area::of_line(from, *dot).overlaps(&around(**other))
+                        && TurnedRect::of_line(from, *dot).overlaps(&around(**other))
                 })
             };
             let passing =
-                |line: &&Area| line.bounds()[0].x < dot.x - BULGE && line.bounds()[1].x > dot.x + BULGE;
+                |line: &&TurnedRect| line.bounds()[0].x < dot.x - BULGE && line.bounds()[1].x > dot.x + BULGE;
             self.lines.overlapping(&around(*dot)).filter(passing).count()
                 + self.dots.iter().filter(passes).count()
         };
@@ -276,14 +276,14 @@ impl<'a> Placer<'a> {
         }
         let link = self.link(self.execution.events[send].process, receiver);
         let id = MessageId { link, index: index as u32, copy: 0 };
-        self.lines.add(Area::of_line(from, to));
-        self.lines.add(Area::upright(to.towards(from, 4.0 / from.distance(to).max(1.0)), 8.0, 8.0));
+        self.lines.add(TurnedRect::of_line(from, to));
+        self.lines.add(TurnedRect::upright(to.towards(from, 4.0 / from.distance(to).max(1.0)), 8.0, 8.0));
         self.arrows.push((index, Arrow { id, fate, section: 0, from, bends: None, to }));
     }
 
     /// Lets words avoid a line.
     fn keep_clear(&mut self, corners: &[Point]) {
-        corners.array_windows().for_each(|[from, to]| self.lines.add(Area::of_line(*from, *to)));
+        corners.array_windows().for_each(|[from, to]| self.lines.add(TurnedRect::of_line(*from, *to)));
     }
 
     /// Writes words beside a place: on their side if they fit, and a little higher or lower if a line would cross them.
@@ -295,8 +295,11 @@ impl<'a> Placer<'a> {
         const HEIGHT: f64 = LINE_HEIGHT - 3.0;
         let (width, extra) = (block.width(), block.extra_height());
         let place = |side: f64, shift: f64| {
-            let mut area =
-                Area::upright(at + Point::new(side * (BESIDE + width / 2.0), shift), width, HEIGHT + extra);
+            let mut area = TurnedRect::upright(
+                at + Point::new(side * (BESIDE + width / 2.0), shift),
+                width,
+                HEIGHT + extra,
+            );
             // A time can follow the name of its event.
             let name = self
                 .words
@@ -306,7 +309,7 @@ impl<'a> Placer<'a> {
             area.centre.x += name.map_or(0.0, |name| side * (name.width + BESIDE / 2.0));
             area
         };
-        let cost = |area: &Area| {
+        let cost = |area: &TurnedRect| {
             let [first, last] = area.bounds();
             let is_astray = first.x < 0.0
                 || first.y < 0.0
@@ -332,7 +335,7 @@ impl<'a> Placer<'a> {
         let mut y = area.centre.y - extra / 2.0;
         for (words, own) in block.lines.iter().cloned() {
             let x = area.centre.x + ((width - own) / 2.0).copysign(at.x - area.centre.x);
-            let area = Area::upright(Point::new(x, y), own, HEIGHT);
+            let area = TurnedRect::upright(Point::new(x, y), own, HEIGHT);
             self.diagram.texts.push(Text { words, area, is_flush_left: false, group: None });
             y += LEADING;
         }
@@ -396,7 +399,7 @@ impl<'a> Placer<'a> {
         let cuts = execution.cuts.iter().enumerate();
         let cuts = Vec::from_iter(cuts.map(|(number, cut)| self.add_cut(number, cut, &mut costs)));
         for dot in &self.dots {
-            self.words.add(Area::upright(*dot, 2.0 * DOT, 2.0 * DOT));
+            self.words.add(TurnedRect::upright(*dot, 2.0 * DOT, 2.0 * DOT));
             self.diagram.marks.push(draw::disc("diagram-dot", *dot, DOT));
         }
         for (id, blocks) in self.blocks.iter().enumerate() {
@@ -409,7 +412,7 @@ impl<'a> Placer<'a> {
         }
         cuts.iter()
             .flat_map(|cut| cut.windows(2))
-            .for_each(|ends| self.words.add(Area::of_line(ends[0], ends[1])));
+            .for_each(|ends| self.words.add(TurnedRect::of_line(ends[0], ends[1])));
         let label = |(place, (index, arrow)): (usize, &(usize, Arrow))| {
             let send = execution.messages[*index].send;
             // The lost copies of a message often end at the same wall, and then share a label.
@@ -419,7 +422,7 @@ impl<'a> Placer<'a> {
             (self.arrows.iter().position(is_alike).unwrap_or(place), execution.label(send))
         };
         let labels = Vec::from_iter(self.arrows.iter().enumerate().map(label));
-        self.crossings().into_iter().for_each(|at| self.words.add(Area::upright(at, STEP, STEP / 2.0)));
+        self.crossings().into_iter().for_each(|at| self.words.add(TurnedRect::upright(at, STEP, STEP / 2.0)));
         self.diagram.arrows = self.arrows.iter().map(|(_, arrow)| *arrow).collect();
         for place in labels::place(&mut self.diagram, &labels, self.words, 0.0) {
             let Message { send, fate, .. } = execution.messages[self.arrows[place].0];

@@ -4,7 +4,7 @@ use netsplit_sim::id::NodeId;
 
 use crate::geometry::Point;
 
-use super::area::Area;
+use super::rect::CenteredRect;
 
 /// A group, or those of its members that are in one region.
 #[derive(Clone, Debug, PartialEq)]
@@ -12,7 +12,7 @@ pub struct Card {
     /// The position of its group.
     pub group: usize,
     /// Its outline, in pixels of the stage's box.
-    pub area: Area,
+    pub area: CenteredRect,
     pub(super) members: Vec<NodeId>,
     pub(super) cluster: usize,
     pub(super) region: usize,

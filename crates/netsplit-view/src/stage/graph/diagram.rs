@@ -10,10 +10,10 @@ use netsplit_sim::id::{Link, NodeId, Topology};
 use crate::geometry::Point;
 use crate::stage::layout::{Sizes, StageSize};
 
-use super::area::{Area, turned};
 use super::arrow::Arrow;
 use super::card::{Card, Form};
 use super::packing::{LARGEST_CLUSTER, Packing, pack};
+use super::rect::{CenteredRect, turned};
 use super::{grid, tiers};
 
 /// The radius of a member where there is room, in half pixels.
@@ -128,7 +128,7 @@ fn cards(graph: &Graph, regions: Option<&Regions>) -> Vec<Card> {
             let members = Vec::from_iter(group.members.iter().copied().filter(|id| region_of(id) == region));
             let cluster = if members == group.members { usize::from(group.cluster) } else { 1 };
             if !members.is_empty() {
-                cards.push(Card { group: position, area: Area::default(), members, cluster, region });
+                cards.push(Card { group: position, area: CenteredRect::default(), members, cluster, region });
             }
         }
     }
@@ -148,7 +148,7 @@ fn give_rooms(cards: &mut [Card], graph: &Graph, regions: usize, size: StageSize
         };
         let claims: Vec<Vec<_>> = tiers.iter().map(|tier| tier.iter().filter_map(claim).collect()).collect();
         let center = Point::new(width * (region as f64 + 0.5), top + height / 2.0);
-        let area = Area { center, size: Point::new(width * side, height) };
+        let area = CenteredRect { center, size: Point::new(width * side, height) };
         for (card, room) in grid::rooms(&claims, area, is_down) {
             cards[card].area = room;
         }
@@ -168,8 +168,8 @@ fn packings(cards: &[Card], margins: Point) -> (f64, Vec<Packing>) {
 
 fn arrows(graph: &Graph, cards: &[Card], size: StageSize, is_down: bool) -> Vec<Arrow> {
     let whole = Point::new(size.width, size.height);
-    let stage = Area { center: whole * 0.5, size: whole };
-    let mut taken: Vec<Area> = cards.iter().map(|card| card.area).collect();
+    let stage = CenteredRect { center: whole * 0.5, size: whole };
+    let mut taken: Vec<CenteredRect> = cards.iter().map(|card| card.area).collect();
     let mut arrows = Vec::new();
     for (position, edge) in graph.edges.iter().enumerate() {
         let called = || cards.iter().filter(|card| card.group == edge.to);

@@ -3,7 +3,7 @@
 
 use crate::geometry::Point;
 
-use super::area::{Area, turned};
+use super::rect::{CenteredRect, turned};
 
 /// A card's position in the diagram, and the number of rows that it wants.
 pub(super) type Claim = (usize, usize);
@@ -15,7 +15,7 @@ const MOST_BANDS: usize = 8;
 const FOLDING: f64 = 0.72;
 
 /// The room for each card, without the gaps for arrows. Tiers run downward if `is_down`, and else to the right.
-pub(super) fn rooms(tiers: &[Vec<Claim>], area: Area, is_down: bool) -> Vec<(usize, Area)> {
+pub(super) fn rooms(tiers: &[Vec<Claim>], area: CenteredRect, is_down: bool) -> Vec<(usize, CenteredRect)> {
     let whole = turned(area.size, is_down);
     let (rows, bands) = best_shape(tiers, whole, is_down);
     let columns = columns(tiers, rows);
@@ -33,7 +33,7 @@ pub(super) fn rooms(tiers: &[Vec<Claim>], area: Area, is_down: bool) -> Vec<(usi
             let center = Point::new(along * (place as f64 + 0.5), top + across / 2.0);
             let size = Point::new(along - (along * gap).min(90.0), across - (across * 0.12).min(14.0));
             let center = area.corner() + turned(center, is_down);
-            rooms.push((card, Area { center, size: turned(size, is_down) }));
+            rooms.push((card, CenteredRect { center, size: turned(size, is_down) }));
             top += across;
         }
     }

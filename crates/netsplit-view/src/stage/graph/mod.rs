@@ -8,7 +8,6 @@
 //! given sizes and return a drawing of any size. The stage has a size of its own, so most of the work here is
 //! the reverse: fitting cards into a given size. What a crate would replace is the fifty lines of `tiers`.
 
-mod area;
 mod arrow;
 mod card;
 mod diagram;
@@ -19,6 +18,7 @@ mod members;
 pub(crate) mod names;
 mod packing;
 mod picking;
+mod rect;
 
 /// Why the groups that have lost some of their members so far could not make up for them.
 pub(crate) fn weaknesses(run: &dyn Run) -> Vec<String> {
@@ -51,11 +51,11 @@ use super::display;
 use super::scene::Scene;
 use crate::stage::StagePicture;
 
-pub use area::Area;
 pub use card::Card;
 pub use diagram::{Diagram, at_of, point_of};
 pub use draw::Drawing;
 pub(crate) use fit::refit_walls;
+pub use rect::CenteredRect;
 
 /// The entries to the code for graphs.
 pub struct Graphs {

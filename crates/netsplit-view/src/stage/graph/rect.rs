@@ -4,14 +4,14 @@ use crate::geometry::Point;
 
 /// A rectangle.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Area {
+pub struct CenteredRect {
     /// Its center.
     pub center: Point,
     /// Its width and height.
     pub size: Point,
 }
 
-impl Area {
+impl CenteredRect {
     /// Its upper left corner.
     pub fn corner(&self) -> Point {
         self.center - self.size * 0.5

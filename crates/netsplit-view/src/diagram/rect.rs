@@ -4,7 +4,7 @@ use crate::geometry::Point;
 
 /// A rectangle around its centre.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Area {
+pub struct TurnedRect {
     /// Its centre.
     pub centre: Point,
     /// Its length along `direction`.
@@ -15,7 +15,7 @@ pub struct Area {
     pub direction: Point,
 }
 
-impl Area {
+impl TurnedRect {
     pub(crate) fn upright(centre: Point, width: f64, height: f64) -> Self {
         Self { centre, width, height, direction: Point::new(1.0, 0.0) }
     }
@@ -59,38 +59,38 @@ fn dot(one: Point, other: Point) -> f64 {
     one.x * other.x + one.y * other.y
 }
 
-/// Areas by height, so that a search takes as long in a long diagram as in a short one.
+/// Rectangles by height, so that a search takes as long in a long diagram as in a short one.
 #[derive(Default)]
-pub(crate) struct Areas {
-    rows: Vec<Vec<Area>>,
+pub(crate) struct RectIndex {
+    rows: Vec<Vec<TurnedRect>>,
 }
 
-impl Areas {
+impl RectIndex {
     const ROW: f64 = 48.0;
     /// An area is long if it spans more rows than this. Only late arrows and walls do.
     const LONG: usize = 16;
     /// A row with so many areas takes no long one. Nothing could avoid them all, and each would slow every search.
     const CROWDED: usize = 24;
 
-    fn rows_of(area: &Area) -> [usize; 2] {
+    fn rows_of(area: &TurnedRect) -> [usize; 2] {
         area.bounds().map(|corner| (corner.y / Self::ROW) as usize)
     }
 
-    pub(crate) fn add(&mut self, area: Area) {
+    pub(crate) fn add(&mut self, area: TurnedRect) {
         let [first, last] = Self::rows_of(&area);
         if self.rows.len() <= last {
             self.rows.resize_with(last + 1, Vec::new);
         }
-        let takes = |row: &&mut Vec<Area>| last - first <= Self::LONG || row.len() < Self::CROWDED;
+        let takes = |row: &&mut Vec<TurnedRect>| last - first <= Self::LONG || row.len() < Self::CROWDED;
         self.rows[first..=last].iter_mut().filter(takes).for_each(|row| row.push(area));
     }
 
     /// The areas that overlap this one, each once.
-    pub(crate) fn overlapping<'a>(&'a self, area: &'a Area) -> impl Iterator<Item = &'a Area> {
+    pub(crate) fn overlapping<'a>(&'a self, area: &'a TurnedRect) -> impl Iterator<Item = &'a TurnedRect> {
         let [first, last] = Self::rows_of(area);
         let rows = self.rows.iter().enumerate().take(last + 1).skip(first);
         rows.flat_map(move |(number, row)| {
-            let is_new = move |other: &Area| number == first || Self::rows_of(other)[0] == number;
+            let is_new = move |other: &TurnedRect| number == first || Self::rows_of(other)[0] == number;
             row.iter().filter(move |other| other.overlaps(area) && is_new(other))
         })
     }
