@@ -19,12 +19,16 @@ use serde_json::{Value, json};
 use super::availability::finished;
 use super::availability::generated::{Dice, fault};
 
-/// A store in which n2 has a skewed clock, is cut off from the other servers, and may crash for good. Clients send their
+/// A store in which n2 has a skewed clock, is cut off from the other servers, and may crash for good, even with its disk. Clients send their
 /// requests to any server.
 fn document(seed: u64) -> Value {
     let dice = &mut Dice::new(seed, 0);
     let (protocol, params) = dice.pick(&[
         ("raft", json!({})),
+        ("raft", json!({ "read_mode": "local" })),
+        ("multi-paxos", json!({})),
+        ("pbft", json!({})),
+        ("script", json!({ "code": "primary-backup@2" })),
         ("register", json!({ "design": "cp" })),
         ("register", json!({ "design": "ap" })),
         ("register", json!({ "design": "ap", "reconcile": "siblings" })),
@@ -43,10 +47,12 @@ fn document(seed: u64) -> Value {
     // A client whose request times out goes on as another process of the same session.
     let cuts = dice.pick(&["n2|n1,n3", "n2,c2|n1,n3,c1"]);
     script.insert(0, json!({ "at": "500ms", "do": { "wall": { "id": 1, "cuts": [cuts] } } }));
-    script.extend(dice.pick(&[None, None, Some(json!({ "at": "6500ms", "do": { "crash": "n2" } }))]));
+    let crash = |how: &str| Some(json!({ "at": "6500ms", "do": { how: "n2" } }));
+    script.extend(dice.pick(&[None, None, crash("crash"), crash("crash_losing_disk")]));
     script.push(json!({ "at": "6600ms", "do": { "remove_wall": 1 } }));
     json!({
-        "protocol": protocol, "params": params, "nodes": 3, "seed": seed.to_string(), "until": "8s",
+        "protocol": protocol, "params": params, "nodes": if protocol == "pbft" { 4 } else { 3 },
+        "seed": seed.to_string(), "until": "8s",
         "clients": [{ "home": "n1" }, { "home": "n2" }], "script": script,
         "clocks": [{ "node": "n2", "offset": dice.millis(0, 3_000) }],
         "faults": Vec::from_iter((0..dice.below(3)).map(|_| fault(dice))),
@@ -195,4 +201,37 @@ fn all_know_which_client_goes_on_after_a_timeout() {
         ],
     }));
     assert!(findings.is_inconsistent);
+}
+
+/// Two writes and two reads of a replicated store, among cuts, withheld messages and crashes.
+fn sequence(seed: u64) -> String {
+    let dice = &mut Dice::new(seed, 0);
+    let mut lines =
+        vec![dice.pick(&["ap 3", "cp 3", "quorums 3", "quorums 3\nset r = 1\nset w = 1"]).to_owned()];
+    for (client, value) in [("Alice", "A"), ("Bob", "B")] {
+        let [one, other] = [(); 2].map(|()| dice.pick(&["S1", "S2", "S3"]));
+        lines.push(dice.pick(&["", "cut S1 | S2, S3"]).to_owned());
+        lines.push(format!("{client} writes {value} at {one}{}", dice.pick(&["", ", reaching nobody"])));
+        lines.push(dice.pick(&["", "", "heal"]).to_owned());
+        lines.push(format!("Carol reads at {other}"));
+    }
+    lines.push(dice.pick(&["", "S1 crashes", "S1 loses its disk\nS1 restarts"]).to_owned());
+    lines.join("\n")
+}
+
+#[test]
+fn a_sequence_has_one_verdict_as_a_file_as_a_figure_and_as_a_scenario() {
+    let mut exits = Vec::new();
+    for text in (0..scaled(1_000).max(at_least(150))).map(sequence) {
+        let played = call("run --json", &text);
+        assert!(matches!(played.exit, Exit::Fine | Exit::Violated), "{text}: {}", played.errors);
+        let figure = call("check-figures", &format!("```netsplit\n{text}\n```\n"));
+        assert_eq!(figure.exit, played.exit, "the figure of {text}: {}", figure.errors);
+        let scenario = call("run", &call("export --format scenario", &text).output);
+        assert_eq!(scenario.exit, played.exit, "the scenario of {text}: {}", scenario.errors);
+        exits.push(played.exit);
+    }
+    let failing = exits.iter().filter(|exit| **exit == Exit::Violated).count();
+    println!("of {} sequences, {failing} fail", exits.len());
+    assert!(failing > exits.len() / 10 && failing < exits.len());
 }
