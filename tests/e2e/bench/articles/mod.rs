@@ -52,7 +52,7 @@ fn add(rows: &mut Vec<Row>, row: Row) {
 /// Opens an article in a new browser, and scrolls to each of its figures.
 async fn read(story: &Story, site: &ArticleSite, article: Article) -> Vec<Sample> {
     let page = story.fresh_alone().await;
-    let source = format!("{{ {} {WATCH} }}", article.fault_schedule());
+    let source = format!("{{ {} {WATCH} }}", article.script());
     page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source })).await;
     page.be_a_phone().await;
     page.visit(&site.url(article)).await;
