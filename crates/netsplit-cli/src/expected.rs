@@ -81,18 +81,18 @@ fn words(expectation: &Expectation) -> String {
         }
         Expectation::Property { name, holds: true } => format!("{name} is never violated"),
         Expectation::Property { name, holds: false } => format!("{name} is violated"),
-        Expectation::Op { client, n, outcome } => format!("operation {n} of {client} {}", ending(outcome)),
+        Expectation::Op { client, n, outcome } => format!("operation {n} of {client:#} {}", ending(outcome)),
         Expectation::Ops { client, outcome, after, by, at_least, at_most } => {
-            let whose = client.map_or_else(String::new, |id| format!(" of {id}"));
+            let whose = client.map_or_else(String::new, |id| format!(" of {id:#}"));
             let times = times(*at_least, *at_most);
             format!("an operation{whose} {}: {times}{}", ending(outcome), span(*after, *by))
         }
         Expectation::ServedBehindWall { client, after, by, at_least } => {
             let times = times(*at_least, None);
-            format!("{client} is answered while the servers are partitioned: {times}{}", span(*after, *by))
+            format!("{client:#} is answered while the servers are partitioned: {times}{}", span(*after, *by))
         }
         Expectation::Took { client, n, over } => {
-            format!("operation {n} of {client} takes longer than {over}")
+            format!("operation {n} of {client:#} takes longer than {over}")
         }
         Expectation::Entry { node, label, at } => {
             let when = at.map_or_else(|| "at the end".to_owned(), |at| format!("at {at}"));

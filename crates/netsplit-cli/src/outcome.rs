@@ -9,7 +9,7 @@ use netsplit_sim::history::{Function, OpRow, Outcome};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::run::{Run, Status};
 use netsplit_view::format;
-use netsplit_view::stage::graph::named;
+
 use serde_json::{Value, json};
 
 use crate::columns;
@@ -146,7 +146,7 @@ fn servers(run: &dyn Run) -> Vec<Server> {
             status,
             role: run.about().roles[usize::from(view.role)].name,
             leads: status != Status::Crashed && facts.has_cluster_leader() && facts.is_leader(view.role),
-            round: facts.log().map(|_| named(run, view.badge)),
+            round: facts.log().map(|_| view.badge),
             log,
             details: if is_script { with_label(run, id, own.details) } else { Vec::new() },
             values: replicas.iter().filter_map(|(key, held)| Some((*key, held.get(&id)?.clone()))).collect(),

@@ -22,7 +22,7 @@ use crate::{outcome, part_table, sequence_report, summary};
 
 /// Describes an event in the page's wording.
 pub(crate) fn tell(run: &dyn Run, event: &Event) -> String {
-    sentence::text_with_ids(run, event)
+    sentence::text(run, event)
 }
 
 /// The title of a run, without control characters.

@@ -1,5 +1,6 @@
 //! Exports are for programs, so they do not depend on the reader's language or on an author's names.
 
+use netsplit_sim::describe::node_names::NodeNames;
 use netsplit_sim::describe::notation::{self, Names};
 use netsplit_sim::run::Run;
 use netsplit_words::in_english;
@@ -11,5 +12,6 @@ pub(crate) fn notation_of(run: &dyn Run) -> Option<Names> {
 
 /// Writes in English, and in that notation.
 pub(crate) fn plainly<T>(names: Option<Names>, write: impl FnOnce() -> T) -> T {
+    let _ids = NodeNames::IDS.enter();
     in_english(|| notation::with(names.as_ref(), write))
 }

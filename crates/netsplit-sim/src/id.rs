@@ -8,6 +8,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use thiserror::Error;
 
 use crate::bounded::{parsed, whole};
+use crate::describe::node_names;
 
 /// A participant: a server (`n1`, `n2`, …) or a client (`c1`, `c2`, …). Indices are 0-based internally and
 /// 1-based in all text. Servers sort before clients.
@@ -65,8 +66,12 @@ impl NodeId {
     }
 }
 
+/// Its id, or with `{:#}` its [name](crate::describe::node_names).
 impl fmt::Display for NodeId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some(name) = f.alternate().then(|| node_names::name(*self)).flatten() {
+            return f.write_str(&name);
+        }
         if let Some(number) = self.user_number() {
             return write!(f, "u{}", number + 1);
         }
@@ -178,7 +183,9 @@ impl Link {
 
 impl fmt::Display for Link {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}→{}", self.from, self.to)
+        fmt::Display::fmt(&self.from, f)?;
+        f.write_str("→")?;
+        fmt::Display::fmt(&self.to, f)
     }
 }
 
@@ -216,7 +223,8 @@ pub struct MessageId {
 
 impl fmt::Display for MessageId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}#{}", self.link, self.index)?;
+        fmt::Display::fmt(&self.link, f)?;
+        write!(f, "#{}", self.index)?;
         if self.copy > 0 { write!(f, "+{}", self.copy) } else { Ok(()) }
     }
 }

@@ -1,6 +1,6 @@
 //! Human-readable formatting of numbers, times and lists.
 
-use netsplit_sim::describe::{FIRST_LETTERED, shown_key, shown_number, shown_value};
+use netsplit_sim::describe::{FIRST_LETTERED, node_names, shown_key, shown_number, shown_value};
 use netsplit_sim::extension::Rate;
 use netsplit_sim::history::{Function, OpRow, Operation, Outcome, Value};
 use netsplit_sim::id::NodeId;
@@ -70,7 +70,7 @@ pub fn in_words(number: usize) -> String {
 
 /// A comma-separated list of names: `n1, n5, c1`.
 pub fn names(nodes: impl IntoIterator<Item = NodeId>) -> String {
-    nodes.into_iter().map(|id| id.to_string()).collect::<Vec<_>>().join(", ")
+    node_names::listed(&Vec::from_iter(nodes)).join(", ")
 }
 
 /// A list of names for use in a sentence: `n1, n5 and c1`.
@@ -188,8 +188,11 @@ pub fn subscript(number: u64) -> String {
 /// Capitalizes a sentence, unless it starts with a name such as `n1`.
 pub fn capital(text: &str) -> String {
     let mut sentence = text.to_owned();
-    let is_name = text.chars().nth(1).is_some_and(|second| second.is_ascii_digit());
-    if !is_name && let Some(first) = sentence.get_mut(..1) {
+    let is_id = text.chars().nth(1).is_some_and(|second| second.is_ascii_digit());
+    if !is_id
+        && !node_names::begins_with_name(text)
+        && let Some(first) = sentence.get_mut(..1)
+    {
         first.make_ascii_uppercase();
     }
     sentence

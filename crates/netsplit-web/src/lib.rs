@@ -45,6 +45,7 @@ use crate::state::model;
 /// the parts that its URL needs are loaded. In a web worker, makes runs for the page instead, and in an article's
 /// hidden frame, draws its pictures.
 pub fn start() {
+    netsplit_sim::describe::node_names::write_for_people(true);
     if web_sys::window().is_none() {
         return workers::serve::start();
     }

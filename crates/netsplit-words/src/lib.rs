@@ -46,6 +46,8 @@ pub use table::{Table, TableError, hash, in_english, language, speak, tongue, wi
 ///
 /// Returns a `&'static str` without arguments and a `String` with them. An argument can be anything that
 /// implements `Display`, and `n` alone is short for `n = n`. The names are checked at compile time.
+///
+/// Arguments are formatted as by `{:#}`, for which a type may give its name for people instead of its id.
 #[macro_export]
 macro_rules! say {
     ($text:literal $(,)?) => {{

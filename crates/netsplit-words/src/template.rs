@@ -60,7 +60,7 @@ impl Filling<'_> {
             // Tables are validated at build time; as a fallback, show the name of the missing argument.
             return self.words(inside);
         };
-        let shown = self.arguments[position].1.to_string();
+        let shown = format!("{:#}", self.arguments[position].1);
         let Some((kind, forms)) = choice.split_once(',') else {
             return (self.sink)(Piece { text: &shown, argument: Some(position) });
         };

@@ -13,7 +13,6 @@ use netsplit_scenarios::link::{self, Opened, Position};
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::registry::tolerance::can_happen;
 use netsplit_sim::id::Step;
-use netsplit_view::stage::graph::rename;
 
 use crate::arguments::FindArguments;
 use crate::driver::drive;
@@ -149,9 +148,7 @@ fn shrink(search: &Search, found: &Finding, err: &mut dyn Write) -> Result<Shrun
     let (mut finding, elapsed) = (shrink.best().clone(), begun.elapsed());
 
     let mut run = open(&finding.record)?;
-    if run.map().is_some() {
-        rename(&*run, &mut finding.sentence);
-    }
+
     // The title and the summary describe the scenario's own run, which may be a healthy one.
     let scenario = &mut finding.record.scenario;
     (scenario.title, scenario.summary) =

@@ -27,6 +27,7 @@ mod totals;
 use std::io::Write;
 
 use anyhow::Result;
+use netsplit_sim::describe::node_names;
 
 use crate::arguments::Command;
 use crate::diagnostics;
@@ -35,6 +36,10 @@ use crate::output::redirected;
 
 /// Runs a command. Results go to `out`, and diagnostics to `err`.
 pub(crate) fn run(command: Command, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
+    node_names::write_for_people(match &command {
+        Command::Run(arguments) => !arguments.json,
+        other => matches!(other, Command::Picture(_)),
+    });
     match command {
         Command::Run(arguments) => {
             redirected(arguments.out.as_deref(), out, |out| run::run(&arguments, out, err))

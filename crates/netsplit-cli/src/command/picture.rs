@@ -171,6 +171,7 @@ fn opening(draft: &Draft) -> Option<SimTime> {
 fn moment(arguments: &PictureArguments, opened: &mut Opened, what: What) -> Result<String> {
     let run = target(arguments, opened).run(opened)?;
     let (subject, options) = (Subject::new(&opened.record, &*run), options(arguments, opened, &*run, what));
+    let _names = run.use_names();
     let in_theme = |theme| svg(&subject, what, &Options { theme, ..options.clone() });
     Ok(notation::with(run.names(), || arguments.theme.colours().draw(in_theme)))
 }

@@ -106,6 +106,7 @@ fn once(arguments: &RunArguments, out: &mut dyn Write, err: &mut dyn Write) -> R
         )?;
     }
     let holds = lines.iter().flatten().all(|line| line.verdict == LineStatus::Holds);
+    let _names = run.use_names();
     let numbers = (!arguments.json && !format::uses_letters(run.history())).then(Names::default);
     let names = run.names().or(numbers.as_ref());
     let summary = notation::with(names, || Summary::of(&*run, &opened.record));

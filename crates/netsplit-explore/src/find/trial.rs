@@ -84,6 +84,7 @@ impl Trial {
 
     /// Takes at most this many steps. Returns the outcome once the run is over.
     pub fn advance(&mut self, steps: u32) -> Option<Outcome> {
+        let _names = self.run.use_names();
         let mut lines = self.lines.take();
         let slice = traced(&mut lines, || match catch_unwind(AssertUnwindSafe(|| self.slice(steps))) {
             Ok(Ok(slice)) => slice,

@@ -59,12 +59,9 @@ fn drawn(run: &dyn Run, tell: Tell, names: Option<&Names>) -> Result<Diagram, St
     let mut rows = Rows::new(&endings, tell);
     let mut events = Vec::new();
     while let Some(event) = walk.advance()? {
-        let mut own = rows.of(&mut walk, &event);
-        if let Some(names) = names {
-            own.rows.iter_mut().for_each(|row| *row = renamed(row, names));
-        }
-        events.push(own);
+        events.push(rows.of(&mut walk, &event));
     }
+    // Participants keep their ids, because a name may be a keyword of Mermaid.
     let participants = run.topology().everyone().map(|id| match names {
         Some(names) => format!("participant {id} as {}", escape(&names.node(id))),
         None => format!("participant {id}"),
@@ -74,21 +71,6 @@ fn drawn(run: &dyn Run, tell: Tell, names: Option<&Names>) -> Result<Diagram, St
     let text =
         rows.iter().fold("sequenceDiagram\n".to_owned(), |text, row| text + "  " + row.as_str() + "\n");
     Ok(Diagram { text, left_out })
-}
-
-/// A row with names in its text. Its participants keep their ids, because a name may be a keyword of Mermaid.
-fn renamed(row: &str, names: &Names) -> String {
-    let Some((participants, text)) = row.split_once(": ") else { return row.to_owned() };
-    let is_border = |letter: char| !letter.is_alphanumeric();
-    let mut renamed = format!("{participants}: ");
-    for piece in text.split_inclusive(is_border) {
-        let (word, border) = piece.split_at(piece.trim_end_matches(is_border).len());
-        let is_value =
-            names.keys.iter().chain(names.values.iter().map(|(_, word)| word)).any(|own| own == word);
-        let id = word.parse::<NodeId>().ok().filter(|_| word.starts_with(['n', 'c']) && !is_value);
-        renamed.extend([&id.map_or_else(|| word.to_owned(), |id| escape(&names.node(id))), border]);
-    }
-    renamed
 }
 
 /// The range from the first participant to the last, for a note that spans all of them.

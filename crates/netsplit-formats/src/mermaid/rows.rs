@@ -57,7 +57,7 @@ impl<'a> Rows<'a> {
             text += &format!(" (sent at {})", posted.at);
         }
         if matches!(arrival, Arrival::Waits | Arrival::Queued) {
-            let text = format!("{text} from {} waits", message.link.from);
+            let text = format!("{text} from {:#} waits", message.link.from);
             return Some(note_over(&message.link.to.to_string(), &text));
         }
         walk.forget(message);
@@ -123,7 +123,7 @@ fn lost(sent: &Sent, title: &str, loss: Loss) -> String {
 }
 
 fn sent_note(title: &str, ids: &[MessageId]) -> String {
-    let to: Vec<String> = ids.iter().map(|id| id.link.to.to_string()).collect();
+    let to: Vec<String> = ids.iter().map(|id| format!("{:#}", id.link.to)).collect();
     note_over(&ids[0].link.from.to_string(), &format!("sends {title} to {}", to.join(", ")))
 }
 

@@ -33,6 +33,6 @@ impl Default for Ballot {
 
 impl fmt::Display for Ballot {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if *self == Self::NONE { f.write_str("–") } else { write!(f, "{}/{}", self.round, self.proposer) }
+        if *self == Self::NONE { f.write_str("–") } else { write!(f, "{}/{:#}", self.round, self.proposer) }
     }
 }

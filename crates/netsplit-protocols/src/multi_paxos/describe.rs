@@ -6,7 +6,7 @@ use netsplit_sim::describe::display::MessageLabel;
 use netsplit_sim::describe::state_facts::{BallotFacts, EntryKind, ServerFacts, SideFacts};
 use netsplit_sim::describe::{
     About, Answer, Ask, BadSetting, Describe, Facts, Field, Images, LogCell, LogKind, LogMark, LogPanel,
-    MessageView, NodeView, Panel, Paper, Question, Settings, SideView, Subject, Window, notation,
+    MessageView, NodeView, Panel, Paper, Question, Settings, SideView, Subject, Window,
 };
 use netsplit_sim::id::{NodeId, Topology};
 use netsplit_sim::protocol::Message as _;
@@ -120,7 +120,7 @@ impl Describe for MultiPaxos {
             Message::Tell(_, chosen) => return Some(briefly(&Vec::from_iter(chosen.iter().map(name)))),
             _ => return None,
         };
-        let ballot = format!("{}/{}", ballot.round, notation::node(ballot.proposer));
+        let ballot = format!("{}/{:#}", ballot.round, ballot.proposer);
         Some(if values.is_empty() { ballot } else { [&ballot, ": ", &briefly(&values)].concat() })
     }
 
@@ -214,7 +214,7 @@ fn fields(config: &Config, server: Option<&Server>, disk: &Disk) -> Vec<Field> {
         ),
     ];
     let Some(server) = server else { return fields };
-    let leader = server.leader.map_or_else(|| "–".to_owned(), |id| id.to_string());
+    let leader = server.leader.map_or_else(|| "–".to_owned(), |id| format!("{id:#}"));
     fields.push(field(
         "leader",
         leader,

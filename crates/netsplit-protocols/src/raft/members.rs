@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use netsplit_sim::describe::node_names::NodeNames;
 use netsplit_sim::encode::Encode;
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::NodeId;
@@ -35,6 +36,8 @@ impl Members {
 
     /// The voters as the argument of a note.
     pub(super) fn noted(&self) -> u64 {
+        // A note outlives the names that are in use.
+        let _ids = NodeNames::IDS.enter();
         let old = if self.is_joint() { listed(self.outgoing) + " → " } else { String::new() };
         note::text(&format!("{old}{}", listed(self.voters)))
     }
@@ -69,7 +72,7 @@ impl Members {
 
 /// `n1, n2, n3`.
 pub(super) fn listed(servers: ServerSet) -> String {
-    Vec::from_iter(servers.iter().map(|id| id.to_string())).join(", ")
+    Vec::from_iter(servers.iter().map(|id| format!("{id:#}"))).join(", ")
 }
 
 /// The voters: `{n1, n2}`, or `{n1, n2} → {n2, n3}` if the configuration is joint.

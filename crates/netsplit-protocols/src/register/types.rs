@@ -78,7 +78,7 @@ pub struct Place {
 impl fmt::Display for Tag {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.writer {
-            Some(writer) => write!(f, "({}, {})", self.number, writer.client),
+            Some(writer) => write!(f, "({}, {:#})", self.number, writer.client),
             None => write!(f, "({})", self.number),
         }
     }
@@ -86,7 +86,7 @@ impl fmt::Display for Tag {
 
 impl fmt::Display for Stamp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:.3} ms, {}", self.time.0 as f64 / 1e6, self.node)
+        write!(f, "{:.3} ms, {:#}", self.time.0 as f64 / 1e6, self.node)
     }
 }
 

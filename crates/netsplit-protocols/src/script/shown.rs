@@ -7,6 +7,7 @@ use netsplit_script::Data;
 use netsplit_script::mistake::place_in;
 use netsplit_script::show::Show;
 use netsplit_sim::describe::display::{Annotations, Presentation};
+use netsplit_sim::describe::node_names::in_text_of_run;
 use netsplit_sim::describe::state_facts::{ServerFacts, SideFacts, SideWords};
 use netsplit_sim::describe::{Field, LogCell, LogPanel, Panel, TablePanel};
 use netsplit_sim::note;
@@ -78,7 +79,8 @@ impl Describe for Scripted {
         let read = config.script.fields_read(&[own]);
         let names =
             config.described.fields.iter().filter(|name| read.as_ref().is_none_or(|it| it.contains(**name)));
-        names.map(|name| (*name, machine.state.get(name).unwrap_or_default().to_string())).collect()
+        let value = |name| in_text_of_run(&machine.state.get(name).unwrap_or_default().to_string());
+        names.map(|name| (*name, value(name))).collect()
     }
 
     fn transitions(world: &World<Self>, properties: &[u16]) -> Option<Box<dyn Transitions>> {
@@ -123,7 +125,7 @@ impl Describe for Scripted {
                 .unwrap_or_default(),
             fields: mistake
                 .into_iter()
-                .chain(short().map(|(name, text)| field(config, name, text)))
+                .chain(short().map(|(name, text)| field(config, name, &text)))
                 .collect(),
             panels: known().filter_map(|(name, value)| panel(config, name, &value, window)).collect(),
         }
@@ -212,7 +214,7 @@ impl Describe for Scripted {
         let title = match message {
             Message::Client(message) => message.title(),
             Message::Own(_, name, body) if body.to_string() == "–" => name.name.to_owned(),
-            Message::Own(_, name, body) => format!("{}: {body}", name.name),
+            Message::Own(_, name, body) => format!("{}: {}", name.name, in_text_of_run(&body.to_string())),
         };
         MessageView { kind: netsplit_sim::protocol::Message::kind(message), title, fields: Vec::new() }
     }
@@ -237,10 +239,10 @@ fn named(config: &Config, name: &str) -> &'static str {
     config.described.fields.iter().find(|known| **known == name).copied().unwrap_or("")
 }
 
-fn field(config: &Config, name: &str, value: String) -> Field {
+fn field(config: &Config, name: &str, value: &str) -> Field {
     let meaning =
         if config.script.names().on_disk.iter().any(|kept| kept == name) { say!("On its disk.") } else { "" };
-    Field { name: named(config, name), value, meaning }
+    Field { name: named(config, name), value: in_text_of_run(value), meaning }
 }
 
 fn panel(config: &Config, name: &str, value: &Data, window: Window) -> Option<Panel> {
@@ -256,7 +258,7 @@ fn panel(config: &Config, name: &str, value: &Data, window: Window) -> Option<Pa
     }
     let rows = value.names().into_iter().filter_map(|key| {
         let held = value.get(&key)?.to_string();
-        Some(vec![key, held])
+        Some(vec![in_text_of_run(&key), in_text_of_run(&held)])
     });
     let table = TablePanel { title: named(config, name), columns: vec!["", ""], rows: rows.collect() };
     value.is_large().then_some(Panel::Table(table))

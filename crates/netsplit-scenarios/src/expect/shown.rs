@@ -1,11 +1,14 @@
 //! Looks up the displayed fields of participants by name.
 
+use netsplit_sim::describe::node_names::NodeNames;
 use netsplit_sim::describe::{LogPanel, NodeView, Panel, Window};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::run::{Run, Status};
 
 /// The displayed value of a participant's field: either a field of its protocol or one common to all participants.
 pub fn field(run: &dyn Run, node: NodeId, name: &str) -> String {
+    // A stored expectation quotes ids, whatever the page calls the nodes.
+    let _ids = NodeNames::IDS.enter();
     // Only the log fields need more than the end of the log.
     let window = if name.starts_with("log.") { Window::ALL } else { Window::END };
     let view = run.node_in(node, window);

@@ -64,7 +64,8 @@ fn together(run: &dyn Run, name: &str, is: &str, differ: Option<&str>, count: u3
         "badge" => say!("servers that show “{is}”", is),
         _ => say!("servers whose “{name}” is “{is}”", name, is),
     };
-    let ids: Vec<String> = in_english(|| servers_showing(run, name, is).map(|id| id.to_string()).collect());
+    let ids: Vec<String> =
+        in_english(|| servers_showing(run, name, is).map(|id| format!("{id:#}")).collect());
     if !ids.is_empty() {
         servers = format!("{servers} ({})", ids.join(", "));
     }
@@ -134,7 +135,7 @@ fn operation(run: &dyn Run, client: NodeId, n: u32, expected: &ExpectedOutcome) 
 }
 
 fn operations(client: Option<NodeId>, outcome: &ExpectedOutcome) -> String {
-    let who = client.map_or_else(|| say!("the clients").to_owned(), |id| id.to_string());
+    let who = client.map_or_else(|| say!("the clients").to_owned(), |id| format!("{id:#}"));
     match outcome {
         ExpectedOutcome::OkWith(value) => {
             say!("answers to {who} with value {value}", who, value = shown_value(*value))

@@ -8,6 +8,7 @@ pub mod evidence;
 mod facts;
 pub mod graph;
 pub mod membership;
+pub mod node_names;
 pub mod notation;
 mod paper;
 mod question;

@@ -5,7 +5,9 @@ use std::cell::RefCell;
 
 use serde::{Deserialize, Serialize};
 
+use super::node_names::NodeNames;
 use crate::id::NodeId;
+use crate::run::Run;
 
 /// What the author of a sequence calls things.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -41,14 +43,16 @@ thread_local! {
     static CURRENT: RefCell<Option<Names>> = const { RefCell::new(None) };
 }
 
-/// Uses these names from now on, and returns the previous ones. Without any, small numbers are letters.
-pub fn set(names: Option<&Names>) -> Option<Names> {
-    CURRENT.replace(names.cloned())
+/// Uses the names of a run from now on, also those of its nodes. Without a sequence, small numbers are letters.
+pub fn set(run: &dyn Run) {
+    CURRENT.set(run.names().cloned());
+    NodeNames::of(run).set();
 }
 
-/// Uses these names while a text is written.
+/// Uses these names while a text is written. Unless they name the servers, the nodes keep the names that are in use.
 pub fn with<T>(names: Option<&Names>, write: impl FnOnce() -> T) -> T {
-    let before = set(names);
+    let _nodes = names.filter(|it| !it.servers.is_empty()).map(|it| NodeNames::of_author(it).enter());
+    let before = CURRENT.replace(names.cloned());
     let written = write();
     CURRENT.set(before);
     written
@@ -75,9 +79,4 @@ pub fn keyed(key: u32, value: String) -> String {
             None => value,
         }
     })
-}
-
-/// The author's name for a node, or else its id.
-pub fn node(id: NodeId) -> String {
-    CURRENT.with_borrow(|names| names.as_ref().map_or_else(|| id.to_string(), |names| names.node(id)))
 }

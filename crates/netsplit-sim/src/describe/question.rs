@@ -107,7 +107,7 @@ impl Sentence {
     }
 
     fn part(mut self, words: impl Display, target: Option<Target>) -> Self {
-        self.parts.push(Phrase { text: words.to_string(), target });
+        self.parts.push(Phrase { text: format!("{words:#}"), target });
         self
     }
 }

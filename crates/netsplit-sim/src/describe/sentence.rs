@@ -37,7 +37,7 @@ fn part(text: String, target: Option<Target>) -> Vec<Phrase> {
 
 impl Named for NodeId {
     fn parts(&self) -> Vec<Phrase> {
-        part(self.to_string(), Some(Target::Node(*self)))
+        part(format!("{self:#}"), Some(Target::Node(*self)))
     }
 }
 

@@ -10,7 +10,8 @@ use crate::note::Note;
 use crate::time::SimDuration;
 
 use super::About;
-use super::notation::{self, Names};
+use super::node_names::in_text_of_run;
+use super::notation;
 
 impl About {
     /// The sentence of a note.
@@ -21,14 +22,6 @@ impl About {
     /// The same, with values as numbers instead of letters.
     pub fn sentence_with_numbers(&self, note: &Note) -> String {
         render(&self.rules[usize::from(note.rule)].sentence.replace("value}", "plain}"), &note.args)
-    }
-
-    /// The same, with an author's names for the nodes.
-    pub fn sentence_with_names(&self, note: &Note, names: &Names) -> String {
-        render_with(self.rules[usize::from(note.rule)].sentence, &note.args, &|form, arg| match form {
-            "node" => names.node(NodeId::from_raw(arg as u16)),
-            _ => shown_arg(form, arg),
-        })
     }
 
     /// Which values of this rule's notes are nodes. Its placeholders declare their types.
@@ -108,23 +101,19 @@ pub fn shown_key(key: u32) -> String {
 
 /// Fills a sentence's placeholders with a note's values, in order or by explicit position: `{2 node}`.
 fn render(sentence: &str, args: &[u64; 4]) -> String {
-    render_with(sentence, args, &shown_arg)
-}
-
-fn render_with(sentence: &str, args: &[u64; 4], show: &dyn Fn(&str, u64) -> String) -> String {
     let mut text = String::with_capacity(sentence.len() + 8);
     let mut rest = sentence;
     let mut next = 0;
     while let Some((before, after)) = rest.split_once('{') {
         let (form, after) = after.split_once('}').expect("a rule's placeholder is closed");
         let (place, form) = placed(form).unwrap_or((next, form));
-        text.push_str(before);
+        text.push_str(&in_text_of_run(before));
         // A rule has at most four placeholders. The index wraps for a pseudo-locale that repeats the sentence.
-        text.push_str(&show(form, args[place % args.len()]));
+        text.push_str(&shown_arg(form, args[place % args.len()]));
         rest = after;
         next += 1;
     }
-    text + rest
+    text + &in_text_of_run(rest)
 }
 
 /// Splits a translation's placeholder into its explicit position, made 0-based, and its format.
@@ -138,11 +127,11 @@ fn shown_arg(form: &str, arg: u64) -> String {
     match form {
         "n" => arg.to_string(),
         "int" => (arg as i64).to_string(),
-        "node" => NodeId::from_raw(arg as u16).to_string(),
+        "node" => format!("{:#}", NodeId::from_raw(arg as u16)),
         "key" => shown_key(arg as u32),
         "value" => shown_value(value),
         "plain" => shown_number(value),
-        "text" => crate::note::text_of(arg),
+        "text" => in_text_of_run(&crate::note::text_of(arg)),
         "ns" => SimDuration(arg).to_string(),
         _ => unreachable!("unknown placeholder {form}"),
     }

@@ -199,11 +199,6 @@ impl dyn Run + '_ {
         self.extension().sequence.as_ref().map(|sequence| &sequence.names)
     }
 
-    /// The author's name for a node, or else its id.
-    pub fn name_of(&self, id: NodeId) -> String {
-        self.names().map_or_else(|| id.to_string(), |names| names.node(id))
-    }
-
     /// The retained events before the cursor, in order.
     pub fn past<'a>(&'a self) -> impl DoubleEndedIterator<Item = &'a Event> {
         let here = self.step();

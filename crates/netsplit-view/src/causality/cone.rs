@@ -120,6 +120,7 @@ impl Cone {
     /// Describes the past and the future in one sentence each: `Could have been influenced by n1 up to 0.412
     /// s and c1 up to 0.398 s.`
     pub fn words(&self, run: &dyn Run) -> [String; 2] {
+        let _names = run.use_names();
         let of = run.event(self.of).and_then(|event| events_by_time::participant(run, event));
         let (mut past, mut future) = (Vec::new(), Vec::new());
         for id in self.topology.everyone().filter(|id| Some(*id) != of) {
@@ -137,7 +138,6 @@ impl Cone {
             who => say!("Could influence {who}.", who = format::joined(who)),
         };
         [far(past, self.past.cut_short), far(future, self.future_is_cut_short)]
-            .map(|text| crate::stage::graph::named(run, text))
     }
 }
 

@@ -172,5 +172,5 @@ impl Case {
 
 /// `n1, n2 and n4`.
 pub(super) fn listed(nodes: impl IntoIterator<Item = NodeId>) -> String {
-    format::joined(&Vec::from_iter(BTreeSet::from_iter(nodes).iter().map(NodeId::to_string)))
+    format::joined(&Vec::from_iter(BTreeSet::from_iter(nodes).iter().map(|id| format!("{id:#}"))))
 }

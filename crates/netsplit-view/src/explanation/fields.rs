@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_scenarios::pausing::pause;
+use netsplit_sim::describe::node_names::in_text_of_run;
 use netsplit_sim::describe::{Field, NodeView, Panel, Violation, Window};
 use netsplit_sim::event::EventKind;
 use netsplit_sim::id::{NodeId, Step};
@@ -50,7 +51,7 @@ impl Case {
         let mut values = BTreeMap::from_iter(self.run.topology().servers().map(|it| (it, read(self, it))));
         let mut changes = Vec::new();
         // The script has written these texts from the same values as its fields.
-        let texts = Vec::from_iter(self.run.about().text_arguments(&note));
+        let texts = Vec::from_iter(self.run.about().text_arguments(&note).map(|text| in_text_of_run(&text)));
         let quoted = texts.iter().flat_map(|text| words(text));
         let quoted = BTreeSet::from_iter(quoted.filter(|word| word.contains(|it: char| it.is_ascii_digit())));
         for step in (first.0 + 1..=self.end.0).map(Step) {

@@ -23,7 +23,6 @@ use crate::diagram::story::{
 };
 use crate::diagram::{servers, wording};
 use crate::format;
-use crate::stage::graph::named;
 
 const MOST_SENTENCES: usize = 5;
 /// Beyond this many arrows, whole rounds are folded.
@@ -87,9 +86,9 @@ impl Case {
         };
         let sentences =
             scenes.iter().map(|scene| Sentence { text: self.text(scene), moment: self.moment(scene.at) });
-        let title = named(&*self.run, outline.title);
+
         Ok(Explanation {
-            title,
+            title: outline.title,
             sentences: sentences.collect(),
             story,
             causes: None,
@@ -99,7 +98,7 @@ impl Case {
     }
 
     fn text(&self, scene: &Scene) -> String {
-        named(&*self.run, scene.sentences.join(" "))
+        scene.sentences.join(" ")
     }
 
     fn moment(&self, step: Step) -> Moment {
@@ -227,7 +226,7 @@ impl Case {
         join_empty(scenes, &mut items);
 
         let order = lanes::order(&nodes, &links, &Vec::from_iter(walls.iter().map(|wall| &wall.links)));
-        let lanes = order.into_iter().map(|node| Lane { node, name: named(&*self.run, node.to_string()) });
+        let lanes = order.into_iter().map(|node| Lane { node, name: format!("{node:#}") });
         let mut story = Story { lanes: lanes.collect(), ..Story::default() };
         story.messages = self.arrows(&drawn, &labels, scenes);
         self.add_start(&mut story, &servers, start, at_start);
@@ -366,7 +365,7 @@ impl Case {
                     Fate::InFlight
                 }
             };
-            Message { id: flight.id, label: named(&*self.run, labels[index].clone()), group, fate }
+            Message { id: flight.id, label: labels[index].clone(), group, fate }
         });
         arrows.collect()
     }

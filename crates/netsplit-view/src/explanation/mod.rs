@@ -55,7 +55,6 @@ use netsplit_sim::run::{Run, Stopped};
 use netsplit_words::say;
 
 use crate::diagram::Story;
-use crate::stage::graph::named;
 use case::Case;
 use obstacles::latest;
 pub use subjects::{subject_of, usual_subject};
@@ -150,8 +149,12 @@ impl Explanation {
         // A script's fields and messages have numbers, and so must all that is said about them.
         let quotes_script = code::is_script(&*run) && matches!(subject, Subject::Property(_));
         let names = run.names().cloned().or_else(|| quotes_script.then(Names::default));
-        let mut work = Box::pin(Self::work_out(run, &scenario, &subject, end, progress));
-        poll_fn(|context| notation::with(names.as_ref(), || work.as_mut().poll(context))).await
+        let mut work = Box::pin(Self::work_out(run.fork(), &scenario, &subject, end, progress));
+        poll_fn(|context| {
+            let _names = run.use_names();
+            notation::with(names.as_ref(), || work.as_mut().poll(context))
+        })
+        .await
     }
 
     /// The lines that follow the sentences.
@@ -195,7 +198,7 @@ impl Explanation {
         case.name_causes(&mut outline, scenario, &diagnosis.causes);
         // For a script, the way from the causes to the failure is still a guess.
         outline.is_partial &= diagnosis.causes.is_empty() || code::is_script(&*run);
-        let text = blame::what_if(&*run, scenario, &diagnosis, &failure).map(|text| named(&*run, text));
+        let text = blame::what_if(&*run, scenario, &diagnosis, &failure);
         let remarks = blame::remarks(&*run, scenario, &diagnosis);
         let Diagnosis { causes, without, .. } = diagnosis;
         Ok(Self {

@@ -15,7 +15,6 @@ use netsplit_sim::time::SimTime;
 use super::account::{Account, Fault, FaultKind, Person};
 use super::naming::Naming;
 use crate::format;
-use crate::stage::graph;
 use crate::timeline::{self, BandKind};
 
 impl Account {
@@ -42,6 +41,7 @@ fn time(at: SimTime) -> Time {
 /// All clients, including those that have sent no request yet. The processes of a load do not follow one another,
 /// so each is a person of its own, with the name of its client.
 fn people(run: &dyn Run, rows: &[OpRow]) -> Vec<Person> {
+    let _names = run.use_names();
     let mut of_clients: Vec<Vec<Process>> = vec![Vec::new(); usize::from(run.topology().clients)];
     let mut seen = BTreeSet::new();
     for row in rows.iter().filter(|row| seen.insert(row.process.0)) {
@@ -51,7 +51,7 @@ fn people(run: &dyn Run, rows: &[OpRow]) -> Vec<Person> {
     }
     let (mut people, beside) = (Vec::new(), judge::processes_beside_clients(run));
     for (id, processes) in run.topology().clients().zip(of_clients) {
-        let name = graph::named(run, id.to_string());
+        let name = format!("{id:#}");
         let has_load = run.extension().users(id).is_some();
         let (users, processes): (Vec<_>, _) =
             processes.into_iter().partition(|it| has_load || beside.contains(&ProcessId(it.0)));

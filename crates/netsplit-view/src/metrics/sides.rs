@@ -9,7 +9,7 @@ use netsplit_sim::run::Run;
 use netsplit_words::say;
 
 use crate::format;
-use crate::stage::{graph, groups};
+use crate::stage::groups;
 
 /// A set of nodes that can reach each other, directly or indirectly.
 #[derive(Clone, Debug, PartialEq)]
@@ -23,6 +23,7 @@ pub struct SideOf {
 /// The sides of the walls active at the cursor, or else of the most recent wall. If there never was a wall,
 /// all nodes are on one side.
 pub fn sides(run: &dyn Run) -> Vec<SideOf> {
+    let _names = run.use_names();
     let cuts = standing(run).or_else(|| last(run)).unwrap_or_default();
     let everyone = run.topology().everyone();
     let free = |link: Link| {
@@ -33,7 +34,7 @@ pub fn sides(run: &dyn Run) -> Vec<SideOf> {
     let alone = parts.len() == 1;
     let name = |members: &BTreeSet<NodeId>| match alone {
         true => say!("all nodes").to_owned(),
-        false => graph::named(run, format::names(members.iter().copied())),
+        false => format::names(members.iter().copied()),
     };
     parts.into_iter().map(|members| SideOf { name: name(&members), members }).collect()
 }

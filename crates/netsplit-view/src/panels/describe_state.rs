@@ -6,7 +6,7 @@ use netsplit_words::say;
 
 use super::inspector::fate;
 use crate::format;
-use crate::stage::{StagePicture, graph};
+use crate::stage::StagePicture;
 use crate::summary::properties::explanation;
 use crate::text::sentence;
 
@@ -43,6 +43,7 @@ pub const MOST_MESSAGES: usize = 200;
 
 /// Builds the text view; `stage` is the view model for the same moment.
 pub fn describe_state(run: &dyn Run, stage: &StagePicture) -> StateText {
+    let _names = run.use_names();
     let messages = messages(run);
     let servers = stage.nodes.iter().map(|node| (node.id, node.accessible.clone()));
     let clients = stage.clients.iter().map(|client| (client.id, client.accessible.clone()));
@@ -64,7 +65,6 @@ pub fn describe_state(run: &dyn Run, stage: &StagePicture) -> StateText {
             .sides
             .iter()
             .map(|side| format!("{}: {}", format::names(side.members.iter().copied()), side.text))
-            .map(|text| graph::named(run, text))
             .collect(),
         more_messages: flights.len().saturating_sub(MOST_MESSAGES),
         messages,
@@ -73,6 +73,7 @@ pub fn describe_state(run: &dyn Run, stage: &StagePicture) -> StateText {
 
 /// Describes the messages in flight, at most [`MOST_MESSAGES`].
 pub fn messages(run: &dyn Run) -> Vec<MessageText> {
+    let _names = run.use_names();
     let mut flights = Vec::new();
     run.flights(&mut flights);
     let words = flights.iter().take(MOST_MESSAGES).map(|flight| {
@@ -83,7 +84,7 @@ pub fn messages(run: &dyn Run) -> Vec<MessageText> {
         } else {
             say!("{title}, from {from} to {to}, {fate}", title, from, to, fate)
         };
-        MessageText { id: flight.id, text: graph::named(run, text) }
+        MessageText { id: flight.id, text: text }
     });
     words.collect()
 }
@@ -99,6 +100,7 @@ pub struct Narration {
 
 /// Summarizes what happened since a step: a violation if there was one, otherwise the last notable event.
 pub fn narration(run: &dyn Run, since: Step) -> Option<Narration> {
+    let _names = run.use_names();
     if let Some((_, found)) = run.violations().iter().rev().find(|(moment, _)| moment.step > since) {
         let title =
             run.about().properties.get(usize::from(found.property)).map_or(say!("A property"), |p| p.title);
@@ -107,7 +109,7 @@ pub fn narration(run: &dyn Run, since: Step) -> Option<Narration> {
             Some(how) => say!("“{title}” is violated: {how}", title, how),
             None => say!("“{title}” is violated.", title),
         };
-        return Some(Narration { text: graph::named(run, text), urgent: true });
+        return Some(Narration { text: text, urgent: true });
     }
     let headline = sentence::headline(run).filter(|headline| headline.step > since)?;
     let mut text = headline.text;

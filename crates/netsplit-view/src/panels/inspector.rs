@@ -86,16 +86,8 @@ pub fn inspect(
     selection: Option<Selection>,
     before: Option<&NodeView>,
 ) -> Inspector {
-    let mut details = details(run, scene, selection, before);
-    let rename = |text: &mut String| crate::stage::graph::rename(run, text);
-    rename(&mut details.title);
-    rename(&mut details.subtitle);
-    for field in &mut details.fields {
-        rename(&mut field.name);
-        rename(&mut field.value);
-    }
-    details.tables.iter_mut().flat_map(|table| &mut table.rows).flatten().for_each(rename);
-    details
+    let _names = run.use_names();
+    details(run, scene, selection, before)
 }
 
 fn details(
@@ -178,9 +170,9 @@ fn node(run: &dyn Run, id: NodeId, before: Option<&NodeView>) -> Inspector {
     }
     Inspector {
         title: if status == Status::Up {
-            format!("{id}, {role}")
+            format!("{id:#}, {role}")
         } else {
-            format!("{id}, {}", node_picture::status_text(status))
+            format!("{id:#}, {}", node_picture::status_text(status))
         },
         subtitle: view.badge,
         fields,
@@ -200,7 +192,7 @@ fn group(run: &dyn Run, group: &ClientGroup) -> Inspector {
         let row = |id: &NodeId| {
             let last = run.history().iter().rev().find(|row| row.client == *id);
             let operation = last.map(|row| node_picture::operation_line(run, row, run.step()).0);
-            vec![id.to_string(), operation.unwrap_or_default()]
+            vec![format!("{id:#}"), operation.unwrap_or_default()]
         };
         inspector.tables.push(TablePicture {
             title: say!("Clients"),
@@ -237,7 +229,7 @@ fn link(run: &dyn Run, link: Link) -> Inspector {
         if !run.link_is_original(direction) {
             words = say!("{words} (changed)", words);
         }
-        fields.push(plain(&direction.to_string(), words));
+        fields.push(plain(&format!("{direction:#}"), words));
     }
     let holding = run.walls().into_iter().filter(|(_, cuts)| cuts.contains(&link));
     let walls: Vec<String> = holding.map(|(_, cuts)| wall::name(&cuts, run.topology())).collect();
@@ -364,7 +356,7 @@ fn influence(run: &dyn Run, cone: &Cone) -> TablePicture {
     };
     let row = |id: NodeId| {
         let (past, future) = cone.reach(id);
-        vec![id.to_string(), time(past), time(future)]
+        vec![format!("{id:#}"), time(past), time(future)]
     };
     TablePicture {
         title: say!("Which nodes could have influenced it, until when; which it could influence, from when"),

@@ -16,7 +16,7 @@ use super::inspector::Selection;
 use super::no_effect::in_vain;
 use crate::format;
 use crate::stage::scene::Scene;
-use crate::stage::{graph, groups, wall};
+use crate::stage::{groups, wall};
 use crate::text::sentence;
 
 /// A menu. A page with actions of its own puts their type in `A`.
@@ -78,6 +78,7 @@ pub enum Action {
 
 /// The menu for a selection; `None` if the selection does not exist. Items with no effect are disabled.
 pub fn menu(run: &dyn Run, scene: &Scene, of: Selection) -> Option<Menu> {
+    let _names = run.use_names();
     let mut menu = everything(run, scene, of)?;
     for item in menu.groups.iter_mut().flatten().filter(|item| item.disabled.is_none()) {
         item.disabled = match &item.action {
@@ -85,11 +86,6 @@ pub fn menu(run: &dyn Run, scene: &Scene, of: Selection) -> Option<Menu> {
             Action::PauseFor(id, _) => in_vain(run, &Intervention::Pause(*id)),
             _ => None,
         };
-    }
-    graph::rename(run, &mut menu.title);
-    for item in menu.groups.iter_mut().flatten() {
-        graph::rename(run, &mut item.label);
-        item.disabled.iter_mut().for_each(|reason| graph::rename(run, reason));
     }
     Some(menu)
 }
@@ -129,7 +125,7 @@ impl Item {
 fn client(run: &dyn Run, id: NodeId) -> Menu {
     let request = Action::Request { client: Some(id), via: None };
     Menu {
-        title: id.to_string(),
+        title: format!("{id:#}"),
         groups: vec![
             vec![item(say!("Send a request…"), "o", request)],
             clock_and_timers(run, id),
@@ -156,7 +152,7 @@ fn server(run: &dyn Run, scene: &Scene, id: NodeId) -> Menu {
     groups.push(sides(run, scene, id));
     groups.push(look_and_move(Selection::Node(id)));
     groups.retain(|group| !group.is_empty());
-    Menu { title: id.to_string(), groups }
+    Menu { title: format!("{id:#}"), groups }
 }
 
 fn life(run: &dyn Run, id: NodeId) -> Vec<Item> {
@@ -277,7 +273,7 @@ fn link(run: &dyn Run, scene: &Scene, link: Link) -> Menu {
             .unless(!run.link_is_original(link), NoEffect::NothingToChange)
     };
     Menu {
-        title: format!("{}–{}", link.from, link.to),
+        title: format!("{:#}–{:#}", link.from, link.to),
         groups: vec![
             vec![
                 cut(say!("Cut both ways").to_owned(), "x", &[there, back]),
@@ -298,7 +294,8 @@ fn message(run: &dyn Run, id: MessageId) -> Menu {
     let mut flights = Vec::new();
     run.flights(&mut flights);
     let alive = flights.iter().any(|flight| flight.id == id && !matches!(flight.fate, Fate::Lost(_)));
-    let title = run.message(id).map_or_else(|| id.to_string(), |view| format!("{}: {}", id.link, view.title));
+    let title =
+        run.message(id).map_or_else(|| format!("{id:#}"), |view| format!("{:#}: {}", id.link, view.title));
     let does = |label: &str, key, what| does(label, key, what).unless(alive, NoEffect::NoSuchMessage);
     let tamper = |(how, tampering): (u8, &Tampering)| {
         let label = say!("Tamper with it: {how}", how = tampering.name);

@@ -129,7 +129,7 @@ impl Arc {
 }
 
 fn key(key: RingKey) -> KeyDot {
-    let homes: Vec<String> = key.homes.iter().map(NodeId::to_string).collect();
+    let homes: Vec<String> = key.homes.iter().map(|id| format!("{id:#}")).collect();
     KeyDot {
         at: on_circle(f64::from(key.at), INSIDE),
         title: if key.held {

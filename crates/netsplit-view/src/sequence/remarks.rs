@@ -35,7 +35,7 @@ pub(super) fn folded(count: usize) -> Remark {
 pub(super) fn sentences(run: &dyn Run) -> Vec<String> {
     let notes =
         run.notes(run.step()).iter().filter(|note| run.facts().sequences().noteworthy.contains(&note.rule));
-    notes.filter_map(|note| Some(run.about().sentence_with_names(note, run.names()?))).collect()
+    notes.map(|note| run.about().sentence(note)).collect()
 }
 
 impl Story {

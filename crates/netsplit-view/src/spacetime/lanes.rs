@@ -121,7 +121,7 @@ impl Lanes {
     }
 
     pub(super) fn hidden_words(&self) -> Option<String> {
-        let names: Vec<String> = self.hidden.iter().map(ToString::to_string).collect();
+        let names: Vec<String> = self.hidden.iter().map(|id| format!("{id:#}")).collect();
         (!names.is_empty()).then(|| match names.as_slice() {
             [who] => say!("{who} is hidden", who),
             several => say!("{who} are hidden", who = format::joined(several)),
@@ -136,8 +136,8 @@ pub(super) fn lanes(shown: VisibleRun<'_>, scale: &Scale, order: &Lanes) -> Vec<
 fn lane(shown: VisibleRun<'_>, scale: &Scale, id: NodeId) -> Lane {
     let roles = roles(shown, scale, id);
     let operations = if id.is_client() { operations(shown, scale, id) } else { Vec::new() };
-    let accessible = crate::stage::graph::named(shown.run, accessible(id, &roles, operations.len()));
-    Lane { id, name: crate::stage::graph::named(shown.run, id.to_string()), roles, operations, accessible }
+    let accessible = accessible(id, &roles, operations.len());
+    Lane { id, name: format!("{id:#}"), roles, operations, accessible }
 }
 
 /// The roles that overlap the window.

@@ -197,6 +197,7 @@ pub fn can_hide_heartbeats(run: &dyn Run) -> bool {
 /// Builds the diagram for a window of the run. `layout` and the record's `script` determine where on its link
 /// a message hits a wall.
 pub fn space_time(run: &dyn Run, view: &View, layout: &Layout, script: &[Entry]) -> SpaceTime {
+    let _names = run.use_names();
     let shown = VisibleRun::new(run, view);
     let crowded = shown.events() > MOST_EVENTS;
     let spacing = if crowded { Spacing::Even } else { view.spacing };
@@ -215,7 +216,7 @@ pub fn space_time(run: &dyn Run, view: &View, layout: &Layout, script: &[Entry])
     };
     SpaceTime {
         lanes: lanes::lanes(shown, &scale, &order),
-        hidden: order.hidden_words().map(|text| crate::stage::graph::named(shown.run, text)),
+        hidden: order.hidden_words(),
         ticks: scale.ticks(),
         breaks: scale.breaks(),
         bands: bands::bands(shown, &scale, &order),

@@ -11,7 +11,6 @@ use super::course::End;
 use super::dots::MarkDot;
 use super::hit::Target;
 use crate::format;
-use crate::stage::graph;
 use crate::text::sentence;
 
 /// Describes the element under the pointer; `None` if it no longer exists.
@@ -39,6 +38,7 @@ pub fn target(run: &dyn Run, picture: &SpaceTime, target: Target) -> Option<Stri
 
 /// `AppendEntries n1→n2, sent 1.190 s, lost at the wall, 1.204 s`.
 pub fn arrow(run: &dyn Run, arrow: &Arrow) -> String {
+    let _names = run.use_names();
     let kind = run.about().messages.get(usize::from(arrow.kind)).map_or(say!("message"), |kind| kind.name);
     let mut told = say!("{kind} {link}", kind, link = arrow.id.link);
     if arrow.count > 1 {
@@ -48,12 +48,11 @@ pub fn arrow(run: &dyn Run, arrow: &Arrow) -> String {
         told = say!("{told}, a copy", told);
     }
     let (sent, end) = (arrow.sent.time, end(arrow));
-    let text = if arrow.changed {
+    if arrow.changed {
         say!("{told}, sent {sent}, held or rescheduled in flight, {end}", told, sent, end)
     } else {
         say!("{told}, sent {sent}, {end}", told, sent, end)
-    };
-    graph::named(run, text)
+    }
 }
 
 /// How a message ended: `lost at the wall, 1.204 s`.
@@ -76,10 +75,11 @@ pub fn end(arrow: &Arrow) -> String {
 
 /// Describes a mark: its event or the violation found, and how many more marks it represents.
 pub fn mark(run: &dyn Run, mark: &MarkDot) -> String {
+    let _names = run.use_names();
     let happened = || run.event(mark.moment.step).map(|event| sentence::line(run, event).text);
     let found = run.violations().iter().find(|(moment, _)| *moment == mark.moment);
     let told = match (mark.mark, found) {
-        (Mark::Violation, Some((_, found))) => Some(graph::named(run, run.about().sentence(&found.note))),
+        (Mark::Violation, Some((_, found))) => Some(run.about().sentence(&found.note)),
         _ => happened(),
     };
     let (name, told) = (format::capital(netsplit_words::told(mark.mark.name())), told.unwrap_or_default());

@@ -62,18 +62,6 @@ pub struct StagePicture {
     pub sides: Vec<SideText>,
 }
 
-impl StagePicture {
-    /// The texts in which ids may stand.
-    fn texts_mut(&mut self) -> impl Iterator<Item = &mut String> {
-        let of_nodes = self.nodes.iter_mut().map(|node| &mut node.accessible);
-        of_nodes
-            .chain(self.clients.iter_mut().map(|client| &mut client.accessible))
-            .chain(self.links.iter_mut().flat_map(|link| [&mut link.label, &mut link.accessible]))
-            .chain(self.walls.iter_mut().map(|wall| &mut wall.label))
-            .chain(self.sides.iter_mut().map(|side| &mut side.text))
-    }
-}
-
 /// The stage of a run at its cursor.
 pub fn stage(run: &dyn Run, scene: &Scene) -> StagePicture {
     stage_with_facts(run, scene).0
@@ -81,6 +69,7 @@ pub fn stage(run: &dyn Run, scene: &Scene) -> StagePicture {
 
 /// The same, with the facts of each server.
 pub(crate) fn stage_with_facts(run: &dyn Run, scene: &Scene) -> (StagePicture, Vec<NodeFacts>) {
+    let _names = run.use_names();
     if let Some(picture) = graph::picture(run, scene) {
         let facts = vec![NodeFacts::default(); picture.nodes.len()];
         return (picture, facts);
@@ -93,7 +82,7 @@ pub(crate) fn stage_with_facts(run: &dyn Run, scene: &Scene) -> (StagePicture, V
     let (walls, sides) = (wall_picture::walls(run, scene), wall_picture::sides(run, scene));
     let mut picture = StagePicture { nodes, clients, links, walls, sides };
     display::annotate(run, scene, &mut picture);
-    picture.texts_mut().for_each(|text| *text = graph::names::of_author(run, std::mem::take(text)));
+
     (picture, facts)
 }
 

@@ -200,7 +200,7 @@ fn of_client(run: &dyn Run, streams: &[StreamReport]) -> Option<Finding> {
         point_to(&mut finding, run, outage);
     } else {
         let served = format::grouped(streams.iter().map(|it| it.served).sum());
-        finding.detail = format!("{}: {}", worst.group.client, say!("{count} served", count = served));
+        finding.detail = format!("{:#}: {}", worst.group.client, say!("{count} served", count = served));
     }
     Some(finding)
 }

@@ -9,7 +9,7 @@ use netsplit_words::say;
 
 use super::{Answer, Finding, Status, availability, requests};
 use crate::format;
-use crate::stage::graph::{self, names::protected};
+use crate::stage::graph;
 
 /// Adds a finding for each route and one for the jobs. The verdict becomes theirs if they are worse.
 pub(super) fn extend(answer: &mut Answer, run: &dyn Run, measurements: &Measurements) {
@@ -18,10 +18,10 @@ pub(super) fn extend(answer: &mut Answer, run: &dyn Run, measurements: &Measurem
     let mut down = Vec::new();
     for (route, name) in graph.named_routes().filter(|_| graph.routes.len() > 1) {
         let selection = Selection::default().on_route(Some(route));
-        let (all, name) = (measurements.summary(&selection, Period::Whole), protected(name));
+        let all = measurements.summary(&selection, Period::Whole);
         let streams = measurements.availability().streams.iter().filter(|it| it.group.route == Some(route));
         let worst = streams.map(|stream| stream.verdict).max();
-        down.extend((worst == Some(Service::Unavailable)).then(|| name.clone()));
+        down.extend((worst == Some(Service::Unavailable)).then_some(name));
         let status = worst.map_or(Status::Untested, |worst| availability::grade(worst).1);
         let detail = requests::of_load(all.answered(), all.failed(), || all.clone());
         answer.findings.push(Finding::new("route", status, &say!("Route {name}", name), &detail));

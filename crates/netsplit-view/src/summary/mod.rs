@@ -28,7 +28,7 @@ pub use crate::finding::{Finding, Status};
 
 use crate::history::checked::CheckedHistory;
 use crate::history::claims::Standing;
-use crate::stage::graph;
+
 use crate::text::leadership::in_charge;
 
 /// What has happened in a run up to its cursor.
@@ -76,22 +76,11 @@ impl Summary {
 
     /// Sums up a run whose client history the caller checks, as the page does between frames.
     pub fn with(run: &dyn Run, record: &RunRecord, check: Option<HistoryCheck<'_>>) -> Self {
+        let _names = run.use_names();
         let (requests, availability) = availability::answer(run, &record.scenario);
         let correctness = correctness::answer(run, record, check);
         let caveats = caveats::answer(run, &record.scenario, &correctness.findings);
-        let mut summary = Self { correctness, availability, caveats, requests };
-        let answers = [&mut summary.correctness]
-            .into_iter()
-            .chain(&mut summary.availability)
-            .chain(&mut summary.caveats);
-        for finding in answers.flat_map(|answer| answer.findings.iter_mut().chain([&mut answer.verdict])) {
-            graph::rename(run, &mut finding.title);
-            graph::rename(run, &mut finding.detail);
-            if run.map().is_some() || run.names().is_some() {
-                finding.explanation.iter_mut().for_each(|sentence| graph::rename(run, sentence));
-            }
-        }
-        summary
+        Self { correctness, availability, caveats, requests }
     }
 
     /// The answers that there are, in the order of the questions.
@@ -103,6 +92,7 @@ impl Summary {
 /// The verdicts and the leader on one line, to tell branches apart. It takes at most a few milliseconds, and so may
 /// leave a history unchecked.
 pub fn outcome(run: &dyn Run, record: &RunRecord) -> Finding {
+    let _names = run.use_names();
     const OPERATIONS: usize = 2_000;
     let summary = if run.history().len() <= OPERATIONS {
         Summary::within(run, record, Budget(50_000))

@@ -88,8 +88,10 @@ pub fn told(condition: &Condition, run: &dyn Run) -> String {
         }
         Condition::Capacity(capacity) => {
             let alone = run.topology().servers().next().filter(|_| run.topology().servers == 1);
-            let who =
-                capacity.server.or(alone).map_or_else(|| say!("Each server").to_owned(), |id| id.to_string());
+            let who = capacity
+                .server
+                .or(alone)
+                .map_or_else(|| say!("Each server").to_owned(), |id| format!("{id:#}"));
             say!(
                 "{who} has {workers, plural, one {# worker} other {# workers}} and a queue of size {queue}.",
                 who,

@@ -7,17 +7,16 @@ use netsplit_words::say;
 
 use crate::format;
 use crate::stage::elections::Tally;
-use crate::stage::graph::named;
 
 /// Who has just taken over from another leader, or that the vote is split.
 pub fn outcome(run: &dyn Run, speed: Speed) -> Option<String> {
+    let _names = run.use_names();
     let tallies = Tally::all(run, speed);
     let winner = tallies.iter().filter_map(|tally| Some((tally.won?, tally))).max_by_key(|(won, _)| *won);
-    let text = match winner {
+    match winner {
         Some((won, tally)) => has_predecessor(run, tally.candidate, won).then(|| takeover(tally)),
         None => is_split(run, &tallies).then(|| split(&tallies)),
-    };
-    text.map(|text| named(run, text))
+    }
 }
 
 fn has_predecessor(run: &dyn Run, leader: NodeId, won: Step) -> bool {
@@ -26,7 +25,7 @@ fn has_predecessor(run: &dyn Run, leader: NodeId, won: Step) -> bool {
 }
 
 fn takeover(tally: &Tally) -> String {
-    let voters = format::joined(&Vec::from_iter(tally.votes.iter().map(NodeId::to_string)));
+    let voters = format::joined(&Vec::from_iter(tally.votes.iter().map(|id| format!("{id:#}"))));
     say!("{leader} has taken over, with the votes of {voters}.", leader = tally.candidate, voters)
 }
 

@@ -41,7 +41,7 @@ pub fn target_name(target: &Target) -> String {
         Target::Leader => say!("the leader").to_owned(),
         Target::LeaderRegion => say!("the leader's region").to_owned(),
         Target::PartOf(id) => say!("the whole part of {id}", id),
-        named => named.to_string(),
+        named => format!("{named:#}"),
     }
 }
 

@@ -68,7 +68,7 @@ pub fn told(what: &Intervention, run: &dyn Run, moved: bool) -> String {
             if let Some(call) = run.extension().sequence.as_ref().and_then(|it| it.call(*order)) =>
         {
             let (name, arguments) = call.split_at(call.find(' ').unwrap_or(call.len()));
-            format!("{id} {}{arguments}.", name.replace('_', " "))
+            format!("{id:#} {}{arguments}.", name.replace('_', " "))
         }
         Intervention::Order(id, order) if let Some(order) = run.operator().order_text(*id, *order) => {
             say!("Operator: {order}.", order)

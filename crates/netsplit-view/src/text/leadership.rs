@@ -16,7 +16,7 @@ pub(crate) fn in_charge(run: &dyn Run) -> Option<String> {
         let node = run.node(id);
         let role = run.about().roles.get(usize::from(node.role)).filter(|_| facts.is_leader(node.role))?;
         let badge = if node.badge.is_empty() { String::new() } else { format!(", {}", node.badge) };
-        Some(format!("{id} {}{badge}", role.name))
+        Some(format!("{id:#} {}{badge}", role.name))
     });
     let leading: Vec<String> = leading.collect();
     Some(if leading.is_empty() { say!("no server in charge").to_owned() } else { leading.join("; ") })

@@ -8,7 +8,6 @@ use netsplit_sim::time::SimDuration;
 use netsplit_words::say;
 
 use crate::format;
-use crate::stage::graph::names::protected;
 
 /// `writes of c1`.
 pub(crate) fn requests(client: &str, is_read: bool) -> String {
@@ -17,10 +16,10 @@ pub(crate) fn requests(client: &str, is_read: bool) -> String {
 
 /// The same, with the route if there are several.
 fn stream(run: &dyn Run, Group { client, is_read, route, .. }: Group) -> String {
-    let requests = requests(&client.to_string(), is_read);
+    let requests = requests(&format!("{client:#}"), is_read);
     let graph = run.map().map(MapRun::graph).filter(|graph| graph.routes.len() > 1);
     match graph.iter().flat_map(|graph| graph.named_routes()).find(|(number, _)| Some(*number) == route) {
-        Some((_, name)) => say!("{requests} on {route}", requests, route = protected(name)),
+        Some((_, route)) => say!("{requests} on {route}", requests, route),
         None => requests,
     }
 }

@@ -49,6 +49,7 @@ pub fn of_rules(run: &dyn Run, most: usize) -> Vec<ScriptLine> {
 }
 
 fn line(run: &dyn Run, index: usize) -> Option<ScriptLine> {
+    let _names = run.use_names();
     let entry = run.fault_schedule().get(index)?;
     let applied = run.outcome(index);
     let refused = applied.and_then(|applied| applied.refused).map(|reason| reason.to_string());
@@ -56,7 +57,7 @@ fn line(run: &dyn Run, index: usize) -> Option<ScriptLine> {
         index,
         at: entry.at,
         time: format::time(entry.at),
-        text: crate::stage::graph::named(run, intervention_text::told_at(run, index)?),
+        text: intervention_text::told_at(run, index)?,
         refused,
         past: index < run.applied(),
         step: applied.map(|applied| applied.moment.step),

@@ -11,7 +11,6 @@ use netsplit_words::say;
 
 use super::intervention_text;
 use crate::format;
-use crate::stage::graph;
 
 /// The sentence that summarises what is happening.
 #[derive(Clone, Debug, PartialEq)]
@@ -72,6 +71,7 @@ pub fn headline(run: &dyn Run) -> Option<Headline> {
 }
 
 pub(super) fn headline_of(run: &dyn Run, event: &Event) -> Headline {
+    let _names = run.use_names();
     let marked = notable_notes(run, event).find(|(_, rule)| rule.mark.is_some());
     let told = marked.or_else(|| notable_notes(run, event).last());
     let text = match told {
@@ -79,7 +79,7 @@ pub(super) fn headline_of(run: &dyn Run, event: &Event) -> Headline {
         None => base(run, event),
     };
     Headline {
-        text: graph::named(run, format::capital(&text)),
+        text: format::capital(&text),
         detail: network_facts(run, event.step),
         section: told.map_or("", |(_, rule)| rule.section),
         at: event.time,
@@ -108,8 +108,8 @@ fn passes(run: &dyn Run, event: &Event, filter: Filter) -> bool {
     }
 }
 
-/// The text of an event with `n1` and `c1` even where nodes have names, for traces that programs read.
-pub fn text_with_ids(run: &dyn Run, event: &Event) -> String {
+/// The text of an event, with the names that are in use. An export uses none.
+pub fn text(run: &dyn Run, event: &Event) -> String {
     let sentences: Vec<String> =
         run.notes(event.step).iter().map(|note| format::capital(&run.about().sentence(note))).collect();
     let facts = network_facts(run, event.step);
@@ -119,6 +119,7 @@ pub fn text_with_ids(run: &dyn Run, event: &Event) -> String {
 
 /// Describes one event.
 pub fn line(run: &dyn Run, event: &Event) -> EventLine {
+    let _names = run.use_names();
     let notes = run.notes(event.step);
     let rules = || notes.iter().filter_map(|note| rule(run, note));
     let mut sections: Vec<&'static str> =
@@ -129,7 +130,7 @@ pub fn line(run: &dyn Run, event: &Event) -> EventLine {
         step: event.step,
         at: event.time,
         time: format::time(event.time),
-        text: graph::named(run, text_with_ids(run, event)),
+        text: text(run, event),
         sections,
         node: event.kind.node().or_else(|| intervention_node(run, event)),
         notable: is_notable(run, event),

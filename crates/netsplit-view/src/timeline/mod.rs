@@ -11,7 +11,7 @@ use netsplit_sim::run::{Marked, Run};
 use netsplit_sim::time::SimTime;
 use netsplit_words::{language, say, told};
 
-use crate::stage::{graph, groups};
+use crate::stage::groups;
 use crate::text::intervention_text;
 
 /// The visible time range.
@@ -204,6 +204,7 @@ pub(crate) fn bands(run: &dyn Run, window: Window) -> Vec<Band> {
 /// The kind and the label of a fault's band. A change to no link has none, nor has one that describes the network of
 /// the whole run.
 pub(crate) fn band_of(run: &dyn Run, fault: Fault<'_>) -> Option<(BandKind, String)> {
+    let _names = run.use_names();
     let topology = run.topology();
     let (kind, label) = match fault.kind {
         FaultKind::Wall(id) => {
@@ -226,7 +227,7 @@ pub(crate) fn band_of(run: &dyn Run, fault: Fault<'_>) -> Option<(BandKind, Stri
             (BandKind::Link(first), say!("{link} changed", link = group))
         }
     };
-    Some((kind, graph::named(run, label)))
+    Some((kind, label))
 }
 
 fn ticks(window: Window) -> Vec<Tick> {

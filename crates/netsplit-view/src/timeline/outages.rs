@@ -8,7 +8,6 @@ use netsplit_words::say;
 
 use super::Window;
 use crate::format;
-use crate::stage::graph;
 use crate::text::outage;
 
 /// Further clients share the last lane.
@@ -38,6 +37,7 @@ pub struct Bar {
 
 /// The lanes for the known part of a run, so that seeking back does not remove them.
 pub fn lanes(run: &dyn Run, window: Window) -> Vec<Lane> {
+    let _names = run.use_names();
     let mut streams = Availability::known(run).streams;
     streams.retain(|stream| visible(stream, window).next().is_some());
     let mut lanes = Vec::new();
@@ -47,7 +47,7 @@ pub fn lanes(run: &dyn Run, window: Window) -> Vec<Lane> {
         let own;
         (own, rest) = rest.split_at(rest.partition_point(|it| is_last || it.group.client == first));
         let name = match own.chunk_by(|one, other| one.group.client == other.group.client).count() {
-            1 => graph::named(run, first.to_string()),
+            1 => format!("{first:#}"),
             count => say!("{count} clients", count),
         };
         lanes.push(Lane { name, bars: bars(run, own, window) });
@@ -80,7 +80,7 @@ fn bars(run: &dyn Run, streams: &[StreamReport], window: Window) -> Vec<Bar> {
     let bar = |(ends, (group, longest)): ([SimTime; 2], (Group, &Outage))| Bar {
         x: ends.map(|at| window.x(at).clamp(0.0, 1_000.0)),
         is_uncertain: longest.unobserved.0 > 0,
-        label: graph::named(run, format::capital(&outage::clause(run, group, longest))),
+        label: format::capital(&outage::clause(run, group, longest)),
     };
     merged.into_iter().map(bar).collect()
 }

@@ -174,7 +174,7 @@ impl Format {
 }
 
 fn tell(run: &dyn Run, event: &Event) -> String {
-    sentence::text_with_ids(run, event)
+    sentence::text(run, event)
 }
 
 fn explain(error: ExportError) -> String {

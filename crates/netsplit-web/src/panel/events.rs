@@ -34,7 +34,7 @@ pub(crate) fn events(props: &DetailsProps) -> Html {
                         <select class="field" onchange={filtered(props)}>
                             <option value="notable" selected={filter == Filter::Notable}>{ say!("notable events") }</option>
                             <option value="all" selected={filter == Filter::All}>{ say!("every event") }</option>
-                            { for run.topology().everyone().map(|id| at_node(id, netsplit_view::stage::graph::named(run, id.to_string()), filter)) }
+                            { for run.topology().everyone().map(|id| at_node(id, format!("{id:#}"), filter)) }
                         </select>
                     </label>
                     <span class="soft">{ say!("{count, plural, one {# event} other {# events}}", count = format::grouped(total as u64)) }</span>

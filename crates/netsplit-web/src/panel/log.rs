@@ -145,7 +145,7 @@ fn line(
             <th scope="row">
                 <button type="button" class="log-node" onclick={choose}>
                     <b class="letter" aria-hidden="true">{ role.letter }</b>
-                    <span class="log-name">{ props.app.named(node.to_string()) }</span>
+                    <span class="log-name">{ format!("{node:#}") }</span>
                     <span class="soft">{ badge.to_owned() }</span>
                     <span class="unseen">{ role.name }</span>
                 </button>

@@ -16,7 +16,7 @@ fn shape(kind: usize) -> Html {
 /// Renders a marker. It names the server that records it if several do, as an old and a new leader may.
 pub(super) fn marker(all: &LogMarkers, marker: &Marker) -> Html {
     let Some(kind) = all.kinds.get(marker.kind) else { return Html::default() };
-    let recorder = if kind.recorders.len() > 1 { marker.by.to_string() } else { String::new() };
+    let recorder = if kind.recorders.len() > 1 { format!("{:#}", marker.by) } else { String::new() };
     html! {
         <span title={kind.legend()}>
             { shape(marker.kind) }<span class="unseen">{ &kind.name }{ " " }</span>{ recorder }

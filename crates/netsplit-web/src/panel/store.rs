@@ -84,7 +84,7 @@ fn line(props: &DetailsProps, server: &StoreServer, index: usize, shown: &[Store
             <th scope="row">
                 <button type="button" class="log-node" onclick={choose}>
                     <b class="letter" aria-hidden="true">{ server.role.letter }</b>
-                    <span class="log-name">{ props.app.named(server.node.to_string()) }</span>
+                    <span class="log-name">{ format!("{:#}", server.node) }</span>
                     <span class="soft">{ &server.badge }</span>
                     <span class="unseen">{ server.role.name }</span>
                 </button>
@@ -105,7 +105,7 @@ fn cell(versions: Option<&[String]>) -> Html {
 fn drawing(ring: &RingPicture) -> Html {
     let shares = ring.shares.iter().map(|(owner, ppm)| {
         let percent = ((ppm + 5_000) / 10_000).to_string();
-        html! { <li class={owner_class(owner.index())}><b>{ owner.to_string() }</b>{ [" ", &percent, " %"].concat() }</li> }
+        html! { <li class={owner_class(owner.index())}><b>{ format!("{owner:#}") }</b>{ [" ", &percent, " %"].concat() }</li> }
     });
     let label = say!("{ring}, as {node} sees it", ring = ring.title, node = ring.seen_by);
     html! {
@@ -138,7 +138,7 @@ fn part(arc: &Arc) -> Html {
             <path {d} />
             <circle cx={x1} cy={y1} r="11" />
             if arc.is_labelled() {
-                <text x={place(arc.label_at.x)} y={place(arc.label_at.y)}>{ arc.owner.to_string() }</text>
+                <text x={place(arc.label_at.x)} y={place(arc.label_at.y)}>{ format!("{:#}", arc.owner) }</text>
             }
         </g>
     }

@@ -6,6 +6,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use netsplit_parts::Missing;
+use netsplit_sim::describe::notation;
 use yew::prelude::{Callback, Properties};
 
 use super::layout::Layout;
@@ -59,6 +60,7 @@ impl PartialEq for AppHandle {
 impl AppHandle {
     /// Creates a handle to this model; `dispatch` delivers messages to the single place that updates it.
     pub fn new(model: Model, dispatch: Callback<Msg>) -> Self {
+        notation::set(model.session().run());
         let shared = Shared {
             model: RefCell::new(model),
             painters: RefCell::default(),
@@ -84,11 +86,6 @@ impl AppHandle {
         look(&self.shared.model.borrow())
     }
 
-    /// The text with the names that the active run's graph gives to its nodes, if it has a graph.
-    pub(crate) fn named(&self, text: String) -> String {
-        self.read(|model| netsplit_view::stage::graph::named(model.session().run(), text))
-    }
-
     /// Returns the URL fragment that opens this moment, once the part that writes links has loaded.
     pub(crate) fn fragment(&self) -> Result<String, Missing> {
         let write = CONTROLS.get()?.fragment;
@@ -106,11 +103,11 @@ impl AppHandle {
         })
     }
 
-    /// Changes the model; for the shell's own update only. Keys and values then have the names of the active run.
+    /// Changes the model; for the shell's own update only. Nodes, keys and values then have the names of the active run.
     pub(crate) fn write<R>(&self, change: impl FnOnce(&mut Model) -> R) -> R {
         let mut model = self.shared.model.borrow_mut();
         let result = change(&mut model);
-        netsplit_sim::describe::notation::set(model.session().run().names());
+        notation::set(model.session().run());
         result
     }
 

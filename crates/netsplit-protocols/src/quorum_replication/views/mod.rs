@@ -38,14 +38,14 @@ fn in_a_diagram(key: u32, object: &Object, home: Option<NodeId>) -> String {
     let value = if is_tombstone(object) { say!("tombstone").to_owned() } else { shown_object(object) };
     let value = notation::keyed(key, value);
     match home {
-        Some(home) => say!("{value} for {home}", value, home = notation::node(home)),
+        Some(home) => say!("{value} for {home}", value, home),
         None => value,
     }
 }
 
 /// Formats the dot of a write: `n2:5`.
 fn shown_dot(dot: Dot) -> String {
-    format!("{}:{}", dot.actor.node, dot.counter)
+    format!("{:#}:{}", dot.actor.node, dot.counter)
 }
 
 /// Formats a version vector: `n1:3 n2:1`.
@@ -60,6 +60,6 @@ fn shown_set(set: ServerSet) -> String {
 }
 
 fn shown_list(servers: impl Iterator<Item = NodeId>) -> String {
-    let names: Vec<String> = servers.map(|id| id.to_string()).collect();
+    let names: Vec<String> = servers.map(|id| format!("{id:#}")).collect();
     if names.is_empty() { say!("nobody").to_owned() } else { names.join(" ") }
 }

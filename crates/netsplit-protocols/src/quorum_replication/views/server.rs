@@ -218,7 +218,7 @@ fn shown_time(nanos: i64) -> String {
 fn hints(kept: &Kept) -> TablePanel {
     let rows = kept.hints.iter().take(MOST_ROWS);
     let rows =
-        rows.map(|((home, key), object)| vec![home.to_string(), shown_key(*key), shown_object(object)]);
+        rows.map(|((home, key), object)| vec![format!("{home:#}"), shown_key(*key), shown_object(object)]);
     TablePanel {
         title: say!("hints"),
         columns: vec![say!("for"), say!("key"), say!("value")],

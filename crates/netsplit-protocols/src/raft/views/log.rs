@@ -85,7 +85,7 @@ fn marks(id: NodeId, members: Members, server: Option<&Server>, durable: &Disk) 
         marks.push(mark(say!("commit"), server.commit_index));
         marks.push(mark(say!("applied"), server.state_machine.last_applied()));
     }
-    let labelled = |LogPosition { name, on, index }| LogMark { label: format!("{name} {on}"), index };
+    let labelled = |LogPosition { name, on, index }| LogMark { label: format!("{name} {on:#}"), index };
     marks.extend(positions_of_followers(id, members, server).into_iter().map(labelled));
     marks
 }

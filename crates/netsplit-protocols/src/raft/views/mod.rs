@@ -14,7 +14,7 @@ pub(super) use crate::kit::shown::{field, shown_operation};
 
 /// Formats an optional node.
 fn shown_node(id: Option<NodeId>) -> String {
-    id.map_or_else(|| say!("nobody").to_owned(), |id| id.to_string())
+    id.map_or_else(|| say!("nobody").to_owned(), |id| format!("{id:#}"))
 }
 
 /// Formats an index, where zero means none.

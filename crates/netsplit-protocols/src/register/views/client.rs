@@ -28,7 +28,7 @@ pub(in crate::register) fn view(client: &Client) -> NodeView {
 /// The versions that the client has seen of each key.
 fn contexts(client: &Client) -> TablePanel {
     let row = |(key, context): (&u32, &VersionVector)| {
-        let entries = context.entries().iter().map(|dot| format!("{}:{}", dot.actor.node, dot.counter));
+        let entries = context.entries().iter().map(|dot| format!("{:#}:{}", dot.actor.node, dot.counter));
         vec![shown_key(*key), entries.collect::<Vec<_>>().join(" ")]
     };
     let rows = client.contexts.iter().map(row).collect();

@@ -43,7 +43,7 @@ pub(in crate::register) fn view(message: &Message) -> MessageView {
             (title, Vec::new())
         }
         Message::Heartbeat(current, members) => {
-            let members: Vec<String> = members.iter().map(|id| id.to_string()).collect();
+            let members: Vec<String> = members.iter().map(|id| format!("{id:#}")).collect();
             let told = field(
                 "members",
                 members.join(" "),
@@ -152,7 +152,7 @@ fn request_fields(request: &Request) -> Vec<Field> {
     }
     if !request.context.is_empty() {
         let seen = request.context.entries().iter();
-        let seen: Vec<String> = seen.map(|dot| format!("{}:{}", dot.actor.node, dot.counter)).collect();
+        let seen: Vec<String> = seen.map(|dot| format!("{:#}:{}", dot.actor.node, dot.counter)).collect();
         fields.push(field(
             "context",
             seen.join(" "),

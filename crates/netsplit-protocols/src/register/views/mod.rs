@@ -37,11 +37,11 @@ fn shown_version(state: &State) -> String {
         }
         State::Siblings(siblings) => {
             let dots = siblings.versions().iter().map(|version| version.dot);
-            dots.map(|dot| format!("{}:{}", dot.actor.node, dot.counter)).collect::<Vec<_>>().join(" | ")
+            dots.map(|dot| format!("{:#}:{}", dot.actor.node, dot.counter)).collect::<Vec<_>>().join(" | ")
         }
         State::Set(set) => {
             let seen = set.seen().entries().iter();
-            seen.map(|dot| format!("{}:{}", dot.actor.node, dot.counter)).collect::<Vec<_>>().join(" ")
+            seen.map(|dot| format!("{:#}:{}", dot.actor.node, dot.counter)).collect::<Vec<_>>().join(" ")
         }
         State::Counter(counter) => {
             let tallies = counter.tallies().iter().zip(1..);

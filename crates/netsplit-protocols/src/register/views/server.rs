@@ -150,7 +150,7 @@ fn role_fields(replica_role: Option<&ReplicaRole>) -> Vec<Field> {
 
 fn primary_fields(primary: &Primary) -> Vec<Field> {
     let names = |set: ServerSet| {
-        let names: Vec<String> = set.iter().map(|id| id.to_string()).collect();
+        let names: Vec<String> = set.iter().map(|id| format!("{id:#}")).collect();
         if names.is_empty() { say!("nobody").to_owned() } else { names.join(" ") }
     };
     let missing = primary.running.as_deref().map(Running::missing);
@@ -187,7 +187,7 @@ fn coordinations(server: &Server) -> Option<TablePanel> {
         let answered =
             say!("{n} of {needed}", n = coordination.answered().count(), needed = coordination.needs);
         let operation = shown_operation(&coordination.operation);
-        vec![coordination.id.client.to_string(), operation, trip.to_owned(), answered]
+        vec![format!("{:#}", coordination.id.client), operation, trip.to_owned(), answered]
     };
     let rows: Vec<_> = server.coordinations.iter().map(row).collect();
     let columns = vec![say!("client"), say!("operation"), say!("round trip"), say!("answered")];

@@ -62,7 +62,7 @@ impl Player<'_> {
     /// A rule's sentence with its section.
     pub(super) fn rule(&self, note: &Note) -> String {
         let about = self.run.about();
-        let sentence = about.sentence_with_names(note, &self.plan.names);
+        let sentence = about.sentence(note);
         match about.rules[usize::from(note.rule)].section {
             "" => sentence,
             section => format!("{} ({section}).", sentence.trim_end_matches('.')),

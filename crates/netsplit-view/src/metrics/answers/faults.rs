@@ -11,7 +11,7 @@ use netsplit_words::say;
 
 use super::Phase;
 use crate::format;
-use crate::stage::{graph, regions, wall};
+use crate::stage::{regions, wall};
 use crate::text::intervention_text;
 
 /// Further faults are only counted.
@@ -36,11 +36,11 @@ impl Fault {
     pub(super) fn of(period: &FaultPeriod, run: &dyn Run, regions: &Regions) -> Self {
         let what = &run.fault_schedule()[period.entry].what;
         let rule = run.rule_of(period.entry).and_then(|rule| run.extension().faults.get(rule));
-        let clauses = match rule {
+        let [clause, general_clause] = match rule {
             Some(rule) => victims(&rule.target, what, run, regions).map(|who| struck(what, &who)),
             None => [clause(what, run, regions), clause(what, run, regions)],
         };
-        let [clause, general_clause] = clauses.map(|text| graph::named(run, text));
+
         let since = since(what, period.to.is_some());
         Self { clause, from: period.from, to: period.to, general_clause, since }
     }
@@ -101,7 +101,7 @@ fn victims(target: &Target, what: &Intervention, run: &dyn Run, regions: &Region
     };
     let (own, general) = match target {
         Target::Leader if !run.facts().has_cluster_leader() => {
-            (server.map(|id| id.to_string()), say!("a coordinator").to_owned())
+            (server.map(|id| format!("{id:#}")), say!("a coordinator").to_owned())
         }
         Target::Leader => (server.map(|id| say!("the leader {id}", id)), say!("the leader").to_owned()),
         Target::LeaderRegion => (
@@ -112,9 +112,9 @@ fn victims(target: &Target, what: &Intervention, run: &dyn Run, regions: &Region
             if let Some(group) =
                 run.map().map(MapRun::graph).as_ref().and_then(|graph| graph.group_of(*id)) =>
         {
-            (None, graph::names::protected(&group.name))
+            (None, group.name.clone())
         }
-        named => (None, named.to_string()),
+        named => (None, format!("{named:#}")),
     };
     [own.unwrap_or_else(|| general.clone()), general]
 }
@@ -143,7 +143,7 @@ fn clause(what: &Intervention, run: &dyn Run, regions: &Regions) -> String {
             Some(position) => struck(what, &regions.0[position].name),
             None => say!("the wall {wall} was up", wall = wall::name(cuts, run.topology())),
         },
-        Intervention::Crash(id, _) | Intervention::Pause(id) => struck(what, &id.to_string()),
+        Intervention::Crash(id, _) | Intervention::Pause(id) => struck(what, &format!("{id:#}")),
         Intervention::SetDisk(id, _) => say!("{id}'s disk was changed", id),
         Intervention::SetLink(link, _) => say!("the link {link} was changed", link),
         Intervention::ChangeLinks(change) => {

@@ -54,6 +54,7 @@ pub struct Answers {
 impl Answers {
     /// Collects the data from a run at its cursor.
     pub fn of(run: &dyn Run) -> Self {
+        let _names = run.use_names();
         let regions = regions::of(run).cloned().unwrap_or_default();
         let measurements = Measurements::of(run);
         Self {
@@ -61,11 +62,7 @@ impl Answers {
             measurements,
             regions,
             topology: run.topology(),
-            client_names: run
-                .topology()
-                .clients()
-                .map(|id| (id, graph::named(run, id.to_string())))
-                .collect(),
+            client_names: run.topology().clients().map(|id| (id, format!("{id:#}"))).collect(),
             routes: run
                 .map()
                 .map(MapRun::graph)

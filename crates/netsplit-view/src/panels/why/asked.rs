@@ -45,14 +45,7 @@ pub struct WhyAnswer {
 
 /// The questions available for the selection, or for the whole run.
 pub fn offered(run: &dyn Run, selection: Option<Selection>) -> Vec<Offer> {
-    let mut offers = offered_with_ids(run, selection);
-    for offer in &mut offers {
-        crate::stage::graph::rename(run, &mut offer.label);
-    }
-    offers
-}
-
-fn offered_with_ids(run: &dyn Run, selection: Option<Selection>) -> Vec<Offer> {
+    let _names = run.use_names();
     match selection {
         None => {
             let system = absences(run.questions(Subject::System));
@@ -97,15 +90,7 @@ fn last_event(run: &dyn Run, id: NodeId) -> Option<Offer> {
 
 /// The answer at the cursor; `None` if the event is not known or was evicted.
 pub fn told(run: &dyn Run, offer: &Offer) -> Option<WhyAnswer> {
-    let mut answer = told_with_ids(run, offer)?;
-    let of_chain = answer.chain.iter_mut().flat_map(|cause| cause.missed.iter_mut().chain([&mut cause.how]));
-    for phrase in answer.sentences.iter_mut().chain(of_chain).flat_map(|sentence| &mut sentence.parts) {
-        crate::stage::graph::rename(run, &mut phrase.text);
-    }
-    Some(answer)
-}
-
-fn told_with_ids(run: &dyn Run, offer: &Offer) -> Option<WhyAnswer> {
+    let _names = run.use_names();
     let at = Moment { step: run.step(), time: run.now() };
     match offer.asked {
         WhySubject::Event(step) => {

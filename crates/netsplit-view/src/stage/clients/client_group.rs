@@ -25,7 +25,7 @@ impl ClientGroup {
 
     /// The name on the stage: `c1`, or `×50` for a crowd.
     pub(crate) fn name(&self) -> String {
-        if self.members.len() > 1 { format!("×{}", self.members.len()) } else { self.first.to_string() }
+        if self.members.len() > 1 { format!("×{}", self.members.len()) } else { format!("{:#}", self.first) }
     }
 
     /// `c1, users`, or `c1 and 49 more clients`.

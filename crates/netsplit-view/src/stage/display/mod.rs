@@ -18,7 +18,6 @@ mod scale;
 mod tests;
 
 use netsplit_parts::{AnyPart, LazyPart, Missing, lazy};
-use netsplit_sim::describe::display::Presentation;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
 
@@ -36,7 +35,6 @@ pub struct Displays {
     fit: fn(&dyn Run, &mut Scene),
     annotate: fn(&dyn Run, &Plan, &mut StagePicture),
     draw: fn(&dyn Run, &Scene, &Board, Option<NodeId>) -> Option<Drawing>,
-    named: fn(&Presentation, &str) -> String,
     sentence: fn(&dyn Run) -> Option<String>,
 }
 
@@ -46,7 +44,6 @@ pub static DISPLAYS: LazyPart<Displays> = lazy!(
         fit: plan::fit,
         annotate: names::annotate,
         draw,
-        named: names::named,
         sentence: figure::sentence,
     }
 );
@@ -78,13 +75,6 @@ pub(crate) fn fit(run: &dyn Run, scene: &mut Scene) {
 pub(crate) fn annotate(run: &dyn Run, scene: &Scene, picture: &mut StagePicture) {
     if let (Some(plan), Ok(displays)) = (scene.layout.plan(), DISPLAYS.get()) {
         (displays.annotate)(run, plan, picture);
-    }
-}
-
-/// Replaces the ids in a text by the presentation's names.
-pub(crate) fn rename(run: &dyn Run, text: &mut String) {
-    if let (Some(presentation), Ok(displays)) = (run.display().presentation(), DISPLAYS.get()) {
-        *text = (displays.named)(&presentation, text);
     }
 }
 

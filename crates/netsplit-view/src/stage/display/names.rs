@@ -1,13 +1,14 @@
-//! The names of servers, on the stage and in texts.
+//! The names of servers on the stage.
 
 use netsplit_sim::describe::display::Presentation;
+use netsplit_sim::describe::node_names::in_text_of_run;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
 use crate::format;
 use crate::stage::StagePicture;
-use crate::stage::graph::names::{protected, replaced, word};
+
 use crate::stage::layout::Sizes;
 use crate::stage::node_picture::has_small_name;
 use crate::svg::measure::{self, Weight};
@@ -28,11 +29,6 @@ pub(super) fn given(presentation: &Presentation, id: NodeId) -> Option<&str> {
 /// A server's name, or else its id.
 pub(super) fn of(presentation: &Presentation, id: NodeId) -> String {
     given(presentation, id).map_or_else(|| id.to_string(), str::to_owned)
-}
-
-/// The text with a name for each id that has one.
-pub(super) fn named(presentation: &Presentation, text: &str) -> String {
-    replaced(text, &|id, rest| Some((protected(given(presentation, id)?), word(rest).len())))
 }
 
 /// Whether a name fits into a server's outline. One that does not stands beside it.
@@ -58,7 +54,7 @@ pub(super) fn annotate(run: &dyn Run, plan: &Plan, picture: &mut StagePicture) {
     for (node, server) in picture.nodes.iter_mut().zip(run.display().annotations().servers) {
         if !server.label.is_empty() {
             node.accessible.push_str(", ");
-            node.accessible.extend(server.label.chars().take(LONGEST_LABEL));
+            node.accessible.extend(in_text_of_run(&server.label).chars().take(LONGEST_LABEL));
         }
         if !server.arrows.is_empty() {
             node.accessible.push_str(", ");
@@ -72,9 +68,6 @@ pub(super) fn annotate(run: &dyn Run, plan: &Plan, picture: &mut StagePicture) {
             _ if sizes.is_tight() => node.name = (node.id.index() + 1).to_string(),
             _ => {}
         }
-    }
-    for text in picture.texts_mut() {
-        *text = named(presentation, text);
     }
     // What a server shows must be part of what it is called (WCAG 2.5.3).
     for node in &mut picture.nodes {

@@ -15,7 +15,7 @@ use crate::stage::layout::Layout;
 use crate::stage::words_place::Area;
 
 use super::chains::Chains;
-use super::{blocks, figure_sentence, names, plan, scale};
+use super::{blocks, figure_sentence, plan, scale};
 
 #[test]
 fn servers_labels_and_the_figure_keep_clear_of_each_other() {
@@ -81,15 +81,6 @@ fn thinning_keeps_a_peak() {
 fn axes_have_round_numbers() {
     assert_eq!([0.0, 7.0, 130.0].map(|span| scale::round_step(span, 4.0)), [1.0, 2.0, 50.0]);
     assert_eq!([0.0, 1_250.0, -20_000.0].map(scale::thousandths), ["0", "+1.25", "−20"]);
-}
-
-#[test]
-fn names_replace_ids_once() {
-    let presentation =
-        Presentation { names: vec!["n2".to_owned(), "Bob".to_owned()], ..Presentation::default() };
-    let once = names::named(&presentation, "n1, n2, n3 and c1");
-    assert_eq!(once, "n\u{2060}2, Bob, n3 and c1");
-    assert_eq!(names::named(&presentation, &once), once);
 }
 
 #[test]

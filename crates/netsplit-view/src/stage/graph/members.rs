@@ -10,22 +10,16 @@ use crate::stage::scene::Scene;
 use crate::stage::{StagePicture, link_picture, wall_picture};
 
 use super::Diagram;
-use super::names::named;
 
 /// A smaller member has no room for a letter.
 const LEGIBLE: f64 = 6.5;
 
 pub(super) fn picture(run: &dyn Run, scene: &Scene, diagram: &Diagram) -> StagePicture {
-    let (mut links, mut walls) = (link_picture::links(run, scene), wall_picture::walls(run, scene));
-    let of_links = links.iter_mut().flat_map(|link| [&mut link.label, &mut link.accessible]);
-    for text in of_links.chain(walls.iter_mut().flat_map(|wall| [&mut wall.label, &mut wall.name])) {
-        *text = named(&diagram.graph, text);
-    }
     StagePicture {
         nodes: run.topology().servers().map(|id| server(run, scene, diagram, id)).collect(),
         clients: run.topology().clients().map(|id| client(run, scene, diagram, id)).collect(),
-        links,
-        walls,
+        links: link_picture::links(run, scene),
+        walls: wall_picture::walls(run, scene),
         sides: Vec::new(),
     }
 }

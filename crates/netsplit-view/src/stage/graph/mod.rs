@@ -15,33 +15,16 @@ mod draw;
 mod fit;
 mod grid;
 mod members;
-pub(crate) mod names;
+
 mod packing;
 mod picking;
 mod rect;
-
-/// Why the groups that have lost some of their members so far could not make up for them.
-pub(crate) fn weaknesses(run: &dyn Run) -> Vec<String> {
-    let Some(graph) = run.map().map(MapRun::graph) else { return Vec::new() };
-    let has_failed = |id: &NodeId| {
-        run.fault_schedule()[..run.applied()].iter().any(|entry| match &entry.what {
-            Intervention::Crash(other, _) | Intervention::Pause(other) => other == id,
-            Intervention::SetWall(_, cuts) => cuts.iter().all(|link| link.from == *id || link.to == *id),
-            _ => false,
-        })
-    };
-    let is_hit = |members: &[NodeId]| {
-        (1..members.len().max(2)).contains(&members.iter().filter(|id| has_failed(id)).count())
-    };
-    let weak = graph.weaknesses.iter().filter(|(at, _)| is_hit(&graph.groups[*at].members));
-    weak.map(|(_, why)| names::protected(why)).collect()
-}
 #[cfg(test)]
 mod tests;
 mod tiers;
 
 use netsplit_parts::{LazyPart, lazy};
-use netsplit_sim::describe::graph::{Graph, MapRun};
+use netsplit_sim::describe::graph::MapRun;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
@@ -62,13 +45,12 @@ pub struct Graphs {
     fit: fn(&dyn Run, &mut Scene),
     picture: fn(&dyn Run, &Scene, &Diagram) -> StagePicture,
     draw: fn(&dyn Run, &Diagram, &Board) -> Drawing,
-    named: fn(&Graph, &str) -> String,
 }
 
 /// The code for graphs. Until it is loaded, the functions below treat a run as if it had no graph.
 pub static GRAPHS: LazyPart<Graphs> = lazy!(
     graphs in services: Graphs =
-        Graphs { fit: fit::fit, picture: members::picture, draw: draw::draw, named: names::named }
+        Graphs { fit: fit::fit, picture: members::picture, draw: draw::draw }
 );
 
 /// The scene with the run's diagram in its layout, if the run has a graph, or with the plan of its presentation.
@@ -91,18 +73,19 @@ pub fn drawing(run: &dyn Run, scene: &Scene, board: &Board) -> Option<Drawing> {
     Some((GRAPHS.get().ok()?.draw)(run, scene.layout.diagram()?, board))
 }
 
-/// A text for readers, with the names of the graph, sequence or presentation in place of `n1` and `c1`. Applying it
-/// twice changes nothing more.
-pub fn named(run: &dyn Run, mut text: String) -> String {
-    rename(run, &mut text);
-    text
-}
-
-/// Like [`named`], in place.
-pub fn rename(run: &dyn Run, text: &mut String) {
-    if let (Some(graph), Ok(graphs)) = (run.map().map(MapRun::graph), GRAPHS.get()) {
-        *text = (graphs.named)(&graph, text);
-    }
-    *text = names::of_author(run, std::mem::take(text));
-    display::rename(run, text);
+/// Why the groups that have lost some of their members so far could not make up for them.
+pub(crate) fn weaknesses(run: &dyn Run) -> Vec<String> {
+    let Some(graph) = run.map().map(MapRun::graph) else { return Vec::new() };
+    let has_failed = |id: &NodeId| {
+        run.fault_schedule()[..run.applied()].iter().any(|entry| match &entry.what {
+            Intervention::Crash(other, _) | Intervention::Pause(other) => other == id,
+            Intervention::SetWall(_, cuts) => cuts.iter().all(|link| link.from == *id || link.to == *id),
+            _ => false,
+        })
+    };
+    let is_hit = |members: &[NodeId]| {
+        (1..members.len().max(2)).contains(&members.iter().filter(|id| has_failed(id)).count())
+    };
+    let weak = graph.weaknesses.iter().filter(|(at, _)| is_hit(&graph.groups[*at].members));
+    weak.map(|(_, why)| why.clone()).collect()
 }

@@ -10,7 +10,6 @@ use crate::stage::layout::{Layout, StageSize};
 use crate::stage::scene::{Scene, Sketches};
 use crate::stage::wall;
 
-use super::names::named;
 use super::{Diagram, at_of, fit, tiers};
 
 /// Users, then groups with these numbers of servers.
@@ -144,17 +143,6 @@ fn a_wall_around_one_replica_has_a_line_at_every_size() {
         let line = fit::line(&scene, Some(&stale), &cuts).unwrap();
         assert_eq!(wall::cuts(&line, &scene.layout, topology), cuts);
     }
-}
-
-#[test]
-fn ids_become_names_and_a_whole_group_is_named_once() {
-    let mut shop = shop();
-    assert_eq!(named(&shop, "n3's link n1→c1, ec2, n99"), "api 2's link p1→users, ec2, n99");
-    assert_eq!(named(&shop, "n2, n3, n4, n6 | n7, n8"), "api, p4 1 | p4 2, p4 3");
-    shop.groups[1].name = "n2".to_owned();
-    let once = named(&shop, "n1 crashes.");
-    assert_eq!(once.replace('\u{2060}', ""), "n2 crashes.");
-    assert_eq!(named(&shop, &once), once);
 }
 
 #[test]

@@ -170,9 +170,9 @@ fn label(run: &dyn Run, link: Link, forward: LinkState, backward: LinkState) -> 
     let back = behaviour(run.link_model(link.reversed()), backward);
     match (there.as_str(), back.as_str()) {
         (one, other) if one == other => there,
-        (one, "") => format!("→{} {one}", link.to),
-        ("", other) => format!("→{} {other}", link.from),
-        (one, other) => format!("→{} {one} · →{} {other}", link.to, link.from),
+        (one, "") => format!("→{:#} {one}", link.to),
+        ("", other) => format!("→{:#} {other}", link.from),
+        (one, other) => format!("→{:#} {one} · →{:#} {other}", link.to, link.from),
     }
 }
 

@@ -12,7 +12,7 @@ use super::stores;
 use crate::format;
 use crate::geometry::Point;
 use crate::stage::client_group::ClientGroup;
-use crate::stage::graph::names::of_author;
+
 use crate::stage::logs::{Entry, colour};
 use crate::stage::scene::Scene;
 use crate::svg::path_data::text_width;
@@ -263,7 +263,7 @@ pub(in crate::stage) fn node_with_facts(
                 None if has_label => StorePicture::Nothing,
                 None => stores::store(&view, sizes),
             };
-            (of_author(run, view.badge.clone()), facts.brief_badge.clone(), store.below(progress.clone()))
+            (view.badge.clone(), facts.brief_badge.clone(), store.below(progress.clone()))
         }
     };
     // A figure of the clocks says more, and a log or a card has no room for this.
@@ -384,7 +384,7 @@ pub fn cell(entry: &LogCell) -> CellPicture {
 }
 
 fn accessible(id: NodeId, role: &str, view: &NodeView, status: Status, clock: Option<&str>) -> String {
-    let mut words = vec![id.to_string()];
+    let mut words = vec![format!("{id:#}")];
     match status {
         Status::Up => words.push(role.to_owned()),
         Status::Paused | Status::Crashed => words.push(status_text(status).to_owned()),

@@ -41,7 +41,7 @@ impl Voters {
         };
         let set = |servers: Vec<NodeId>, name: &str, tone, margin| {
             let names = match servers.len() {
-                ..=MOST_NAMES => Vec::from_iter(servers.iter().map(NodeId::to_string)).join(" "),
+                ..=MOST_NAMES => Vec::from_iter(servers.iter().map(|id| format!("{id:#}"))).join(" "),
                 count => count.to_string(),
             };
             VoterSet {

@@ -208,9 +208,9 @@ fn link_words(cuts: &BTreeSet<Link>) -> String {
         .filter(|link| link.from < link.to || !cuts.contains(&link.reversed()))
         .map(|link| {
             if cuts.contains(&link.reversed()) {
-                format!("{}–{}", link.from, link.to)
+                format!("{:#}–{:#}", link.from, link.to)
             } else {
-                link.to_string()
+                format!("{link:#}")
             }
         })
         .collect();

@@ -16,7 +16,7 @@ use crate::geometry::{self, Point};
 use crate::stage::board::Board;
 use crate::stage::layout::Layout;
 use crate::stage::scene::Scene;
-use crate::stage::{graph, groups, placing};
+use crate::stage::{groups, placing};
 
 /// An active wall.
 #[derive(Clone, Debug, PartialEq)]
@@ -209,6 +209,7 @@ pub struct WallPreview {
 
 /// Previews this wall. `instead_of` is the active wall that is being dragged.
 pub fn preview(run: &dyn Run, scene: &Scene, sketch: &Sketch, instead_of: Option<WallId>) -> WallPreview {
+    let _names = run.use_names();
     let (left, right) = wall::sides(sketch, &scene.layout);
     let cuts = wall::cuts(sketch, &scene.layout, run.topology());
     let mut standing = run.walls();
@@ -217,7 +218,7 @@ pub fn preview(run: &dyn Run, scene: &Scene, sketch: &Sketch, instead_of: Option
     sketches.push(sketch);
     let is_cut = |link: &Link| cuts.contains(link) || standing.iter().any(|(_, held)| held.contains(link));
     WallPreview {
-        name: graph::named(run, wall::name(&cuts, run.topology())),
+        name: wall::name(&cuts, run.topology()),
         path: wall::drawn_path(sketch),
         sides: sides_under(run, scene, &sketches, is_cut),
         left,

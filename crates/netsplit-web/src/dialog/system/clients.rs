@@ -38,7 +38,7 @@ pub(super) fn draw(form: &Form, session: &Session, first: Option<NodeId>) -> Htm
         <>
             { load::total(form, record) }
             <div class="toggles">
-                { for topology.clients().map(|id| toggle(&form.app.named(id.to_string()), Some(id) == chosen, form.chooses(Some(id)))) }
+                { for topology.clients().map(|id| toggle(&format!("{id:#}"), Some(id) == chosen, form.chooses(Some(id)))) }
                 if !has_map {
                     { button(ButtonStyle::Quiet, say!("Add a client"), show.reform(move |_| add.emit(()))) }
                 }
@@ -69,7 +69,7 @@ pub(super) fn client(record: &mut RunRecord, id: NodeId) -> Option<&mut ClientSp
 fn whom(form: &Form, id: NodeId, record: &RunRecord) -> Html {
     let spec = &record.scenario.clients[usize::from(id.index())];
     let mut names = vec![say!("any, at random").to_owned()];
-    names.extend(record.scenario.topology().servers().map(|server| server.to_string()));
+    names.extend(record.scenario.topology().servers().map(|server| format!("{server:#}")));
     let selected = if spec.roaming { 0 } else { 1 + usize::from(spec.home.map_or(0, NodeId::index)) };
     let set: Setter<u64> = Rc::new(move |record, position| {
         if let Some(client) = client(record, id) {

@@ -31,9 +31,9 @@ pub(super) fn Links(props: &LinksProps) -> Html {
     let of_wall = form.app.read(|model| across(model.session(), props.wall?));
     let draft = use_state(|| LinkChange { group: of_wall.clone(), ..LinkChange::default() });
     let groups = form.app.read(|model| groups(model.session(), of_wall.clone()));
-    let names: Vec<String> = form.app.read(|model| {
-        groups.iter().map(|group| form.app.named(link_group(group.as_ref(), model.session().run()))).collect()
-    });
+    let names: Vec<String> = form
+        .app
+        .read(|model| groups.iter().map(|group| link_group(group.as_ref(), model.session().run())).collect());
     let selected = groups.iter().position(|group| *group == draft.group).unwrap_or(0);
     let choose = {
         let draft = draft.clone();
@@ -104,7 +104,7 @@ fn applies(form: &Form, change: LinkChange, instead_of: Option<WallId>) -> Callb
     let (form, what) = (form.clone(), Intervention::ChangeLinks(Box::new(change)));
     Callback::from(move |_| {
         if let Some(reason) = form.app.read(|model| in_vain(model.session().run(), &what)) {
-            return form.refusal.set(Some(form.app.named(say!("No effect: {reason}.", reason))));
+            return form.refusal.set(Some(say!("No effect: {reason}.", reason)));
         }
         for what in instead_of.map(Intervention::RemoveWall).into_iter().chain([what.clone()]) {
             form.app.send(Msg::Intervene { what, sketch: None });

@@ -152,7 +152,7 @@ fn members(form: &Form, record: &RunRecord, regions: &Regions) -> Html {
         .scenario
         .topology()
         .everyone()
-        .map(|id| place(form, &form.app.named(id.to_string()), id, regions))
+        .map(|id| place(form, &format!("{id:#}"), id, regions))
         .collect();
     fields.push(remark(say!("You can also drag servers and clients into a region on the stage.")));
     group(say!("Placement"), fields)

@@ -74,7 +74,7 @@ pub(super) fn draw(form: &Form, session: &Session) -> Html {
             { group(say!("Cluster"), size) }
             <div class="toggles">
                 { toggle(say!("All servers"), server.is_none(), form.chooses(None)) }
-                { for topology.servers().map(|id| toggle(&id.to_string(), Some(id) == server, form.chooses(Some(id)))) }
+                { for topology.servers().map(|id| toggle(&format!("{id:#}"), Some(id) == server, form.chooses(Some(id)))) }
             </div>
             <div class="system-switch">{ tick(label, record.capacity(server).is_some(), switch) }</div>
             if let Some(capacity) = record.capacity(server) {

@@ -29,7 +29,7 @@ pub(crate) fn section(app: &AppHandle, model: &Model) -> Html {
         html! { <RuleForm app={app.clone()} rule={rule.clone()} targets={targets.clone()} {is_new} /> }
     };
     let listed = |rule: &FaultRule| {
-        html! { <details><summary>{ app.named(fault_rules::sentence(rule)) }</summary>{ form(rule, false) }</details> }
+        html! { <details><summary>{ fault_rules::sentence(rule) }</summary>{ form(rule, false) }</details> }
     };
     let locked = model.locked(&Msg::set_up(|_| {}));
     let added = script::of_rules(run, LISTED);
@@ -93,7 +93,7 @@ fn RuleForm(props: &RuleFormProps) -> Html {
     let apply_words = if props.is_new { say!("Add the rule") } else { say!("Change the rule") };
     html! {
         <div class="rule-form">
-            <div class="rule-subject">{ for subject(&props.app, &draft, &props.targets, &edit) }</div>
+            <div class="rule-subject">{ for subject( &draft, &props.targets, &edit) }</div>
             <div class="rule-times">{ for times(&form, &draft, &edit) }</div>
             <p class="rule-refusal" role="alert">{ (*form.refusal).clone() }</p>
             <div class="line-tools">
@@ -121,14 +121,13 @@ fn changes<T: 'static>(
 }
 
 /// What happens, and to whom.
-fn subject(app: &AppHandle, draft: &FaultRule, targets: &[Target], edit: &Callback<FaultRule>) -> Vec<Html> {
+fn subject(draft: &FaultRule, targets: &[Target], edit: &Callback<FaultRule>) -> Vec<Html> {
     let mut targets = targets.to_vec();
     // A document may cut off a client, which the list does not offer.
     if !targets.contains(&draft.target) {
         targets.push(draft.target.clone());
     }
-    let names: Vec<String> =
-        targets.iter().map(|target| app.named(fault_rules::target_name(target))).collect();
+    let names: Vec<String> = targets.iter().map(fault_rules::target_name).collect();
     let action = ACTIONS.iter().position(|(action, _)| *action == draft.action).unwrap_or(0);
     let target = targets.iter().position(|target| *target == draft.target).unwrap_or(0);
     let set_action = changes(draft, edit, |rule, index: usize| rule.action = ACTIONS[index].0);

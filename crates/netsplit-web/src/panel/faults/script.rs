@@ -2,7 +2,6 @@
 
 use netsplit_scenarios::faults::crash_while_sending::faults_and_changes;
 use netsplit_sim::intervention::Intervention;
-use netsplit_view::stage::graph;
 use netsplit_view::text::intervention_text;
 use netsplit_view::text::script::{self, ScriptLine};
 use netsplit_words::say;
@@ -94,9 +93,7 @@ fn lines(session: &Session) -> Vec<Line> {
         Line {
             index,
             time: netsplit_view::format::time(entry.at),
-            text: text.unwrap_or_else(|| {
-                graph::named(run, intervention_text::told_with_unsent(&entry.what, unsent, run))
-            }),
+            text: text.unwrap_or_else(|| intervention_text::told_with_unsent(&entry.what, unsent, run)),
             order: first.as_ref().and_then(|line| script::order_state(run, line.index)),
             known: first,
             gap,

@@ -99,7 +99,7 @@ impl WhatProps {
     }
 
     fn named(&self, nodes: impl Iterator<Item = NodeId>) -> Vec<(NodeId, String)> {
-        nodes.map(|id| (id, self.app.named(id.to_string()))).collect()
+        nodes.map(|id| (id, format!("{id:#}"))).collect()
     }
 }
 
@@ -188,7 +188,7 @@ fn numbers(props: &WhatProps, typed: &UseStateHandle<Typed>) -> Html {
         let typed = typed.clone();
         Callback::from(move |next| typed.set(next))
     };
-    let Some(fields) = typed.fields(&props.app, &put) else { return Html::default() };
+    let Some(fields) = typed.fields(&put) else { return Html::default() };
     let apply = {
         let (props, typed) = (props.clone(), typed.clone());
         Callback::from(move |_| match typed.done(&props.what) {

@@ -13,7 +13,6 @@ use crate::stage::forms::decimal::Decimal;
 use crate::stage::forms::link_form::LinkEntry;
 use crate::stage::forms::link_values::in_range;
 use crate::stage::forms::request_form::{RequestEntry, RequestOptions};
-use crate::state::stage_contract::AppHandle;
 use crate::widgets::field::field;
 
 /// Input that has not been applied yet.
@@ -58,10 +57,10 @@ impl Typed {
     }
 
     /// Renders the fields; `put` receives the input. Returns `None` if there is nothing to type.
-    pub(super) fn fields(&self, app: &AppHandle, put: &Callback<Self>) -> Option<Html> {
+    pub(super) fn fields(&self, put: &Callback<Self>) -> Option<Html> {
         match self {
             Self::Link(entry) => Some(entry.fields(&put.reform(|entry| Self::Link(Box::new(entry))))),
-            Self::Request(entry) => Some(entry.fields(app, &put.reform(Self::Request))),
+            Self::Request(entry) => Some(entry.fields(&put.reform(Self::Request))),
             Self::Number(label, text) => {
                 let label = *label;
                 let put = put.reform(move |text| Self::Number(label, text));

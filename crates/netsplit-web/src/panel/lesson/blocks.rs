@@ -178,7 +178,7 @@ fn way_on(app: &AppHandle, goal: &Goal, missing: &[String]) -> Html {
         <>
             if !missing.is_empty() {
                 <p>{ say!("Still missing:") }</p>
-                <ul class="goal-missing">{ for missing.iter().map(|part| html! { <li>{ app.named(part.clone()) }</li> }) }</ul>
+                <ul class="goal-missing">{ for missing.iter().map(|part| html! { <li>{ part }</li> }) }</ul>
             }
             if now < goal.at.unwrap_or(until) && app.read(|model| model.sequence().is_none()) {
                 <p>

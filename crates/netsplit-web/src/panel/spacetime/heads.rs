@@ -2,7 +2,6 @@
 
 use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
-use netsplit_view::stage::graph::named;
 use netsplit_view::stage::node_picture::{self, RolePicture};
 use netsplit_words::say;
 use yew::prelude::{Html, classes, html};
@@ -42,9 +41,8 @@ fn role(run: &dyn Run, id: NodeId) -> RolePicture {
 /// Describes what the participant whose knowledge is shown can know about each other one.
 fn words(run: &dyn Run, filter: &CausalFilter) -> Vec<(NodeId, String)> {
     let CausalFilter::Knowledge(knowledge) = filter else { return Vec::new() };
-    let told = |(id, known): (NodeId, String)| {
-        (id, named(run, say!("{node} can know {known}", node = knowledge.of, known)))
-    };
+    let told =
+        |(id, known): (NodeId, String)| (id, say!("{node} can know {known}", node = knowledge.of, known));
     knowledge.words(run).into_iter().map(told).collect()
 }
 
@@ -56,7 +54,7 @@ fn head(
     known: Option<String>,
     only: bool,
 ) -> Html {
-    let name = app.read(|model| named(model.session().run(), id.to_string()));
+    let name = format!("{id:#}");
     html! {
         <li key={id.to_string()} class={classes!("lane-head", tone::class(role.tone), selected.then_some("selected"))}>
             <button type="button" class="lane-name" title={known.clone()} aria-pressed={if selected { "true" } else { "false" }}

@@ -54,9 +54,7 @@ fn toggle(words: &'static str, meaning: &'static str, on: bool, onclick: Callbac
 
 /// The drop-down list for choosing whose knowledge is shown.
 fn eyes(app: &AppHandle, everyone: impl Iterator<Item = NodeId>, knows: Option<NodeId>) -> Html {
-    let name = |id: NodeId| {
-        app.read(|model| netsplit_view::stage::graph::named(model.session().run(), id.to_string()))
-    };
+    let name = |id: NodeId| format!("{id:#}");
     let app = app.clone();
     let onchange = Callback::from(move |event: Event| {
         let chosen = event.target_dyn_into::<HtmlSelectElement>().map(|select| select.value());

@@ -67,12 +67,12 @@ impl Entry {
         }
     }
 
-    fn fields(&self, app: &AppHandle, put: &Callback<Self>) -> Html {
+    fn fields(&self, put: &Callback<Self>) -> Html {
         match self {
             Self::Link(entry) => entry.fields(&put.reform(Self::Link)),
             Self::Clock(entry) => entry.fields(&put.reform(Self::Clock)),
             Self::Retime(entry) => entry.fields(&put.reform(Self::Retime)),
-            Self::Request(entry) => entry.fields(app, &put.reform(Self::Request)),
+            Self::Request(entry) => entry.fields(&put.reform(Self::Request)),
         }
     }
 }
@@ -116,12 +116,12 @@ pub fn Form(props: &FormProps) -> Html {
         let entry = entry.clone();
         Callback::from(move |next| entry.set(next))
     };
-    let title = props.app.named(entry.title());
+    let title = entry.title();
     html! {
         <Place at={props.at} anchor={Anchor::Beside} class={classes!("stage-menu", "stage-form")}>
             <form ref={form} tabindex="-1" aria-label={title.clone()} {onsubmit} onkeydown={keys(&props.on_close)}>
                 <h3>{ title }</h3>
-                { entry.fields(&props.app, &put) }
+                { entry.fields( &put) }
                 if let Some(refused) = &*refused {
                     <p class="refused" role="alert">{ say!("{refused}.", refused) }</p>
                 }

@@ -55,7 +55,7 @@ pub fn PartitionDialog(props: &PartitionProps) -> Html {
     });
     let empty = partition.cuts.is_empty();
     let verb = if wanted == EditedWall::New { say!("Raise the wall") } else { say!("Move the wall") };
-    let name = app.named(partition.name.clone());
+    let name = partition.name.clone();
     let onsubmit = {
         let app = app.clone();
         Callback::from(move |event: SubmitEvent| {
@@ -68,10 +68,10 @@ pub fn PartitionDialog(props: &PartitionProps) -> Html {
     html! {
         <form class="partition" {onsubmit}>
             <p>{ say!("Links between different groups are cut. A node in no group keeps all its links.") }</p>
-            { table(app, &ticked) }
+            { table(&ticked) }
             { ways(&ticked) }
             <ul class="sides" aria-label={say!("What each side can do")}>
-                { for sides.iter().map(|(names, text)| html! { <li><b>{ app.named(names.clone()) }</b>{ app.named(text.clone()) }</li> }) }
+                { for sides.iter().map(|(names, text)| html! { <li><b>{ names }</b>{ text }</li> }) }
             </ul>
             <footer>
                 <span role="status">{ if empty { say!("No link is cut yet: move a node to another group.").to_owned() } else { name } }</span>
@@ -120,7 +120,7 @@ fn raise(app: &AppHandle, wanted: EditedWall, partition: &Partition) {
     app.send(Msg::CloseDialog);
 }
 
-fn table(app: &AppHandle, ticked: &Ticked) -> Html {
+fn table(ticked: &Ticked) -> Html {
     html! {
         <table>
             <thead>
@@ -130,7 +130,7 @@ fn table(app: &AppHandle, ticked: &Ticked) -> Html {
                     <th scope="col">{ say!("none") }</th>
                 </tr>
             </thead>
-            <tbody>{ for ticked.everyone.iter().map(|&id| row(ticked, id, &app.named(id.to_string()))) }</tbody>
+            <tbody>{ for ticked.everyone.iter().map(|&id| row(ticked, id, &format!("{id:#}"))) }</tbody>
         </table>
     }
 }

@@ -10,7 +10,6 @@ use netsplit_view::stage::results;
 use netsplit_words::{say, word};
 use yew::prelude::{Callback, Html, html};
 
-use crate::state::stage_contract::AppHandle;
 use crate::widgets::field::choice;
 
 /// The current state of the form.
@@ -88,10 +87,9 @@ impl RequestEntry {
     }
 
     /// Renders the fields; `put` receives the entry after each change.
-    pub fn fields(&self, app: &AppHandle, put: &Callback<Self>) -> Html {
-        let names = |nodes: &mut dyn Iterator<Item = NodeId>| {
-            nodes.map(|id| app.named(id.to_string())).collect::<Vec<_>>()
-        };
+    pub fn fields(&self, put: &Callback<Self>) -> Html {
+        let names =
+            |nodes: &mut dyn Iterator<Item = NodeId>| nodes.map(|id| format!("{id:#}")).collect::<Vec<_>>();
         let clients = names(&mut self.asks.topology.clients());
         let shown = |operation: &Operation| {
             let asked = results::asked(&Operation { replicas: None, ..*operation });

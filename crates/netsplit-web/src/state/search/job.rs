@@ -7,10 +7,8 @@ use netsplit_explore::find::exhaustive::{Exhaustive, GivenBounds};
 use netsplit_explore::find::{FindError, Finding, Goal, Options, Search, Shrink, Trial};
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::edit::code;
-use netsplit_scenarios::open::open;
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::Step;
-use netsplit_view::stage::graph::named;
 
 use super::runs::Runs;
 use crate::browser::frame::Again;
@@ -316,7 +314,7 @@ pub(crate) fn found_run(
         record: with_wall_lines(finding.record.clone()),
         failure: finding.subject(),
         moment: Moment { step: Step(finding.step), time: finding.time },
-        sentence: named(&*open(&finding.record)?, finding.sentence.clone()),
+        sentence: finding.sentence.clone(),
         broken_assumptions,
     })
 }

@@ -48,7 +48,7 @@ impl OpenSequence {
             }
             model.sides.active = Session::of_read(with_wall_lines(record))?;
             model.runs += 1;
-            notation::set(model.session().run().names());
+            notation::set(model.session().run());
             let attempt = attempt.and_then(|played| Some((step, played.lines.last()?.at_rest())));
             self.shown = Some(ShownRun { record: Rc::clone(model.session().shared_record()), attempt });
         }
