@@ -1,4 +1,8 @@
 //! The life cycle of messages: when each was sent, and whether it was handled, lost or held, or is still in flight.
+//!
+//! This is the only place that works that out. Questions, diagrams, explanations and exports read it.
+
+use std::collections::BTreeMap;
 
 use crate::event::{Arrival, EventKind, Fate, Loss, Sent};
 use crate::history::Moment;
@@ -45,28 +49,71 @@ impl Ending {
     }
 }
 
+impl Journey {
+    /// The journey of a message that is sent at this moment.
+    pub fn begin(sent: Moment, row: &Sent) -> Self {
+        Self { id: row.id, kind: row.kind, sent, arrives: row.deliver_at, ending: Ending::of(row.fate, sent) }
+    }
+
+    /// Applies what an intervention has done to the message.
+    pub fn change(&mut self, moment: Moment, row: &Sent) {
+        (self.arrives, self.ending) = (row.deliver_at, Ending::of(row.fate, moment));
+    }
+}
+
+/// The journeys of the messages that were sent in a stretch of a run, in sending order.
+#[derive(Default)]
+pub struct Journeys {
+    all: Vec<Journey>,
+    positions: BTreeMap<MessageId, usize>,
+}
+
+impl Journeys {
+    /// Adds the next step, which the run must have retained, and the messages of it that match `wanted`. Returns the
+    /// position of the message that the step delivers. One that has to wait at its receiver is delivered twice.
+    pub fn follow(&mut self, run: &dyn Run, step: Step, wanted: &dyn Fn(&Sent) -> bool) -> Option<usize> {
+        let moment = run.moment(step);
+        for sent in run.sent(step).iter().filter(|sent| wanted(sent)) {
+            self.positions.insert(sent.id, self.all.len());
+            self.all.push(Journey::begin(moment, sent));
+        }
+        for changed in run.changed(step) {
+            if let Some(position) = self.position(changed.id) {
+                self.all[position].change(moment, changed);
+            }
+        }
+        let EventKind::Deliver { message, arrival, .. } = run.event(step)?.kind else { return None };
+        let position = self.position(message)?;
+        let journey = &mut self.all[position];
+        (journey.arrives, journey.ending) = (moment.time, Ending::Arrived(moment, arrival));
+        Some(position)
+    }
+
+    /// Where a message is among [all](Self::all) of them.
+    pub fn position(&self, id: MessageId) -> Option<usize> {
+        self.positions.get(&id).copied()
+    }
+
+    /// The journey of one message.
+    pub fn get(&self, id: MessageId) -> Option<&Journey> {
+        self.all.get(self.position(id)?)
+    }
+
+    /// All of them.
+    pub fn all(&self) -> &[Journey] {
+        &self.all
+    }
+}
+
 impl dyn Run + '_ {
     /// The journeys, up to the cursor, of the messages that match `wanted` and were sent at or after `since`,
     /// in sending order.
     pub fn journeys(&self, since: Step, wanted: impl Fn(&Sent) -> bool) -> Vec<Journey> {
-        let mut journeys = Vec::new();
-        for step in (since.0..=self.step().0).map(Step) {
-            let moment = self.moment(step);
-            for sent in self.sent(step).iter().filter(|sent| wanted(sent)) {
-                let Sent { id, kind, deliver_at, fate } = *sent;
-                let ending = Ending::of(fate, moment);
-                journeys.push(Journey { id, kind, sent: moment, arrives: deliver_at, ending });
-            }
-            for changed in self.changed(step) {
-                end(&mut journeys, changed.id, Ending::of(changed.fate, moment), changed.deliver_at);
-            }
-            if let Some(event) = self.event(step)
-                && let EventKind::Deliver { message, arrival, .. } = event.kind
-            {
-                end(&mut journeys, message, Ending::Arrived(moment, arrival), event.time);
-            }
+        let mut journeys = Journeys::default();
+        for step in since.0..=self.step().0 {
+            journeys.follow(self, Step(step), &wanted);
         }
-        journeys
+        journeys.all
     }
 
     /// The moment of a step. The time is zero for the boot and for evicted steps.
@@ -93,12 +140,5 @@ impl dyn Run + '_ {
             }
         }
         cutting
-    }
-}
-
-/// In-flight messages are among the most recently sent, so the search starts at the end.
-fn end(journeys: &mut [Journey], id: MessageId, ending: Ending, arrives: SimTime) {
-    if let Some(journey) = journeys.iter_mut().rev().find(|journey| journey.id == id) {
-        (journey.ending, journey.arrives) = (ending, arrives);
     }
 }

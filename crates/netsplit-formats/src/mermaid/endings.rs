@@ -2,30 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit_sim::event::{Arrival, EventKind, Fate, Loss, Sent};
 use netsplit_sim::id::{MessageId, NodeId, Step};
+use netsplit_sim::journey::{Ending, Journeys};
 use netsplit_sim::run::{Run, Stopped};
 
 use crate::walk::{Walk, place};
 
-/// The outcome of a message as of the cursor.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Ending {
-    /// Arrived at this step, possibly at a node that was down.
-    Arrived(Step),
-    /// Lost, as decided when it was sent.
-    LostAtOnce(Loss),
-    /// Lost because of an intervention while it was in flight.
-    LostLater,
-    /// Still in flight.
-    UnderWay,
-}
-
 /// The outcomes of all messages sent up to the cursor.
 #[derive(Default)]
 pub(super) struct Endings {
-    arrived: BTreeMap<MessageId, Step>,
-    under_way: BTreeSet<MessageId>,
+    journeys: Journeys,
     /// The steps at which each participant sent, received or did something notable.
     busy: BTreeMap<NodeId, BTreeSet<Step>>,
 }
@@ -35,33 +21,17 @@ impl Endings {
         let mut endings = Self::default();
         let mut walk = Walk::behind(run)?;
         while let Some(event) = walk.advance()? {
-            if let EventKind::Deliver {
-                message,
-                arrival: Arrival::Handled | Arrival::NobodyThere | Arrival::QueueFull,
-                ..
-            } = event.kind
-            {
-                endings.arrived.insert(message, event.step);
-            }
+            endings.journeys.follow(walk.run(), event.step, &|_| true);
             let senders = walk.run().sent(event.step).iter().map(|sent| sent.id.link.from);
             for id in senders.chain(place(walk.run(), &event)) {
                 endings.busy.entry(id).or_default().insert(event.step);
             }
         }
-        let mut flights = Vec::new();
-        run.flights(&mut flights);
-        let on_their_way = flights.iter().filter(|flight| !matches!(flight.fate, Fate::Lost(_)));
-        endings.under_way = on_their_way.map(|flight| flight.id).collect();
         Ok(endings)
     }
 
-    pub(super) fn of(&self, sent: &Sent) -> Ending {
-        match (self.arrived.get(&sent.id), sent.fate) {
-            (Some(step), _) => Ending::Arrived(*step),
-            (None, Fate::Lost(loss)) => Ending::LostAtOnce(loss),
-            (None, _) if self.under_way.contains(&sent.id) => Ending::UnderWay,
-            (None, _) => Ending::LostLater,
-        }
+    pub(super) fn of(&self, id: MessageId) -> Option<Ending> {
+        Some(self.journeys.get(id)?.ending)
     }
 
     /// Returns whether the sender did something else between sending the message and its arrival.

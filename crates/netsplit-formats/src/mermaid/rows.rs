@@ -3,10 +3,11 @@
 use netsplit_sim::describe::Weight;
 use netsplit_sim::event::{Arrival, Event, EventKind, Fate, Loss, Sent};
 use netsplit_sim::id::MessageId;
+use netsplit_sim::journey::Ending;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 
-use super::endings::{Ending, Endings};
+use super::endings::Endings;
 use super::escape::escape;
 use super::over_all;
 use crate::Tell;
@@ -85,16 +86,21 @@ impl<'a> Rows<'a> {
         let mut apart: Vec<(String, Vec<MessageId>)> = Vec::new();
         for sent in walk.run().sent(event.step) {
             let title = walk.posted(sent.id).map_or_else(String::new, |posted| posted.title.clone());
-            match self.endings.of(sent) {
-                Ending::Arrived(arrived) if self.endings.crosses(event.step, sent.id, arrived) => {
+            match self.endings.of(sent.id) {
+                Some(Ending::Arrived(at, Arrival::Handled | Arrival::NobodyThere | Arrival::QueueFull))
+                    if self.endings.crosses(event.step, sent.id, at.step) =>
+                {
                     match apart.iter_mut().find(|(known, _)| *known == title) {
                         Some((_, ids)) => ids.push(sent.id),
                         None => apart.push((title, vec![sent.id])),
                     }
                 }
-                Ending::Arrived(_) | Ending::LostLater => {}
-                Ending::LostAtOnce(loss) => rows.push(lost(sent, &title, loss)),
-                Ending::UnderWay => rows.push(arrow(sent.id, "-)", &format!("{title}, still in flight"))),
+                Some(Ending::Lost(loss, at)) if at.step == event.step => rows.push(lost(sent, &title, loss)),
+                Some(Ending::UnderWay | Ending::Held(_)) => {
+                    rows.push(arrow(sent.id, "-)", &format!("{title}, still in flight")))
+                }
+                // It is drawn with the event that ends it.
+                Some(Ending::Arrived(..) | Ending::Lost(..)) | None => {}
             }
         }
         rows.extend(apart.iter().map(|(title, ids)| sent_note(title, ids)));

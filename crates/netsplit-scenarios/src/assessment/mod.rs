@@ -6,11 +6,13 @@
 //! | whether a history has a consistency model | [`ClientHistory`], and [`IncrementalCheck`] during playback |
 //! | how much of it can be checked | [`Coverage`] |
 //! | which writes are lost | [`Writes`] |
+//! | which servers have held a write, and until when | [`Copies`] |
 //! | whether a read is stale, or older than an earlier one | [`missed_write`], [`goes_back`] |
 //! | whether a property may have missed a violation | [`unchecked_property`] |
 //! | a whole run's properties, claims and writes, in slices | [`Assessment`] |
 
 mod clients;
+mod copies;
 mod coverage;
 mod hidden_losses;
 mod incremental;
@@ -20,6 +22,7 @@ mod whole;
 mod writes;
 
 pub use clients::ClientHistory;
+pub use copies::{Copies, ValueCopy};
 pub use coverage::Coverage;
 pub use incremental::{IncrementalCheck, is_lasting};
 pub use marks::{goes_back, missed_write};

@@ -3,8 +3,10 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use netsplit_sim::event::{Arrival, Loss};
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::{Link, MessageId, NodeId, WallId};
+use netsplit_sim::journey;
 use netsplit_sim::run::Status;
 use netsplit_words::say;
 
@@ -63,6 +65,16 @@ pub enum Fate {
 }
 
 impl Fate {
+    /// That of a message which has come this far, unless its arrival is drawn.
+    pub(crate) fn short_of_arrival(ending: journey::Ending) -> Self {
+        match ending {
+            journey::Ending::Held(_) | journey::Ending::Lost(Loss::Cut, _) => Self::Cut,
+            journey::Ending::Lost(..) => Self::Withheld,
+            journey::Ending::Arrived(_, Arrival::NobodyThere | Arrival::QueueFull) => Self::Missed,
+            journey::Ending::UnderWay | journey::Ending::Arrived(..) => Self::InFlight,
+        }
+    }
+
     /// Whether it does not reach its receiver, so that its arrow ends early.
     pub const fn is_lost(self) -> bool {
         !matches!(self, Self::Arrives | Self::Late)

@@ -6,7 +6,7 @@ use netsplit_checkers::lost::WriteFate;
 use netsplit_checkers::search::Budget;
 use netsplit_checkers::verdict::{Consistency, Reason};
 use netsplit_checkers::words;
-use netsplit_scenarios::assessment::{ClientHistory, Coverage, Writes, missed_write};
+use netsplit_scenarios::assessment::{ClientHistory, Coverage, ValueCopy, Writes, missed_write};
 use netsplit_scenarios::causes::{Failure, Request};
 use netsplit_scenarios::pausing::pause;
 use netsplit_sim::history::{OpRow, Outcome};
@@ -15,7 +15,7 @@ use netsplit_words::say;
 
 use super::Unexplained;
 use super::case::{Case, listed};
-use super::copies::ValueCopy;
+
 use super::proof::Reach;
 use super::requests::Served;
 use super::scene::{Outline, Scene};

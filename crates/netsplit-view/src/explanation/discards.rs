@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use netsplit_scenarios::assessment::ValueCopy;
 use netsplit_sim::history::OpRow;
 use netsplit_sim::id::Step;
 use netsplit_sim::intervention::Intervention;
@@ -10,7 +11,7 @@ use netsplit_sim::run::Stopped;
 use netsplit_words::say;
 
 use super::case::{Case, listed};
-use super::copies::ValueCopy;
+
 use super::proof::Reach;
 use super::requests::Served;
 use super::scene::{Outline, Scene};

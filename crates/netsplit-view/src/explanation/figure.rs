@@ -357,14 +357,7 @@ impl Case {
             let together = round.map_or((flight.sent, flight.from()), |round| (round.at, round.node));
             let group =
                 *groups.entry((together, round.is_some(), owners[index], &labels[index])).or_insert(place);
-            let fate = match flight.end {
-                End::Stopped(Hindrance::Wall, _) => Fate::Cut,
-                End::Stopped(Hindrance::Crash | Hindrance::Overload, _) => Fate::Missed,
-                End::Stopped(Hindrance::Loss | Hindrance::Unsent, _) => Fate::Withheld,
-                End::Stopped(Hindrance::Pause | Hindrance::Queue | Hindrance::Delay, _) | End::Handled(_) => {
-                    Fate::InFlight
-                }
-            };
+            let fate = Fate::short_of_arrival(self.tape.journeys.all()[*index].ending);
             Message { id: flight.id, label: labels[index].clone(), group, fate }
         });
         arrows.collect()

@@ -285,6 +285,9 @@ fn hindered(hindrance: Hindrance, what: &str, from: NodeId, receivers: &[NodeId]
             )
         }
         Hindrance::Unsent => say!("{from} does not finish sending {what} to {to}.", from, what, to),
+        Hindrance::Withheld => {
+            say!("The sequence withholds {what} on its way from {from} to {to}.", what, from, to)
+        }
         Hindrance::Loss => say!("The network loses {what} on its way from {from} to {to}.", what, from, to),
         Hindrance::Overload => say!("A full queue at {to} drops {what} from {from}.", to, what, from),
         Hindrance::Pause => {

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit_scenarios::assessment::missed_write;
+use netsplit_scenarios::assessment::{ValueCopy, missed_write};
 use netsplit_scenarios::causes::Failure;
 use netsplit_sim::describe::shown_key;
 use netsplit_sim::history::{Function, OpRow, Outcome};
@@ -12,7 +12,7 @@ use netsplit_words::say;
 
 use super::Unexplained;
 use super::case::{Case, listed};
-use super::copies::ValueCopy;
+
 use super::proof::Reach;
 use super::scene::{Outline, Scene};
 use super::tape::{Flight, MessageIndex};

@@ -1,12 +1,14 @@
-//! A stretch of a run in a form that can be searched. The run itself evicts old events.
+//! A stretch of a run in a form that can be searched: the journeys of its messages, and what has set off each of them.
+//! The run itself evicts old events.
 
 use std::collections::BTreeMap;
 use std::ops::{Range, RangeInclusive};
 
 use netsplit_scenarios::faults::crash_while_sending::scheduled_faults;
-use netsplit_sim::event::{Arrival, EventKind, Fate, Loss, Sent};
+use netsplit_sim::event::{Arrival, EventKind, Loss};
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::{Link, MessageId, NodeId, Step};
+use netsplit_sim::journey::{Ending, Journey, Journeys};
 use netsplit_sim::note::Note;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
@@ -22,7 +24,8 @@ pub(super) struct Tape {
     events: Vec<Happening>,
     pub(super) messages: Vec<Flight>,
     pub(super) notes: Vec<(Step, Note)>,
-    in_flight: BTreeMap<MessageId, MessageIndex>,
+    /// In the order of `messages`.
+    pub(super) journeys: Journeys,
     /// The step that has handled the latest message on each link.
     last_handled: BTreeMap<Link, Step>,
 }
@@ -52,8 +55,6 @@ pub(super) struct Flight {
     pub(super) end: End,
     /// The step in which it has entered its receiver's queue.
     queued: Option<Step>,
-    /// The step that has put it on the tape.
-    listed: Step,
 }
 
 /// What has become of a message by the end of the tape.
@@ -71,6 +72,8 @@ pub(super) enum Hindrance {
     Crash,
     /// Its sender has crashed while sending it.
     Unsent,
+    /// A line of a sequence has left its receiver out.
+    Withheld,
     Loss,
     Overload,
     Pause,
@@ -124,12 +127,14 @@ impl Tape {
     /// Adds the next step, which the run must have retained.
     pub(super) fn add(&mut self, run: &dyn Run, step: Step, is_invocation: bool) {
         let mut happening = Happening { origin: step, ..Happening::default() };
+        let delivered = self.journeys.follow(run, step, &|_| true);
         if let Some(event) = run.event(step) {
             let (kind, node) = (Some(event.kind), participant(run, event));
             happening = Happening { time: event.time, kind, node, cause: event.cause, ..happening };
             let inherited = match event.kind {
                 EventKind::Deliver { message, arrival, .. } => {
-                    happening.handles = self.arrive(message, arrival, step);
+                    happening.handles = delivered.filter(|_| arrival == Arrival::Handled);
+                    self.last_handled.extend(happening.handles.map(|_| (message.link, step)));
                     happening.handles.map(|index| self.messages[index].origin)
                 }
                 EventKind::Durable { .. } => event.cause.map(|cause| self.event(cause).origin),
@@ -142,53 +147,52 @@ impl Tape {
             happening.origin = inherited.filter(|_| !is_invocation).unwrap_or(step);
         }
         self.events.push(happening);
-        for sent in run.sent(step).iter().chain(run.changed(step)) {
-            self.follow(run, sent, step);
+        for index in self.messages.len()..self.journeys.all().len() {
+            self.messages.push(self.flight(&self.journeys.all()[index]));
         }
+        let rows = run.sent(step).iter().chain(run.changed(step));
+        let touched = Vec::from_iter(rows.filter_map(|row| self.journeys.position(row.id)).chain(delivered));
+        touched.into_iter().for_each(|index| self.update(run, index, step));
         self.notes.extend(run.notes(step).iter().map(|note| (step, *note)));
     }
 
-    fn follow(&mut self, run: &dyn Run, sent: &Sent, step: Step) {
+    fn flight(&self, &Journey { id, kind, sent, .. }: &Journey) -> Flight {
+        let end = End::Stopped(Hindrance::Delay, sent.step);
+        let original =
+            self.journeys.position(MessageId { copy: 0, ..id }).and_then(|it| self.messages.get(it));
+        if let Some(original) = original {
+            return Flight { id, end, queued: None, ..*original };
+        }
+        let decided = self.decision_to_send(id.link, sent.step);
+        Flight { id, kind, sent: sent.step, decided, origin: self.event(decided).origin, end, queued: None }
+    }
+
+    /// Finds the reason for what this step has done to a message.
+    fn update(&mut self, run: &dyn Run, index: MessageIndex, step: Step) {
         let is_part_of_crash = || {
             let Some(EventKind::Intervene { index, .. }) = self.event(step).kind else { return false };
             scheduled_faults(run.fault_schedule())
                 .any(|fault| (fault.start + 1..fault.end).contains(&(index as usize)))
         };
-        let hindrance = match sent.fate {
-            Fate::Deliver => Hindrance::Delay,
-            Fate::Held | Fate::Lost(Loss::Cut) => Hindrance::Wall,
-            Fate::Lost(Loss::Dropped) if is_part_of_crash() => Hindrance::Unsent,
-            Fate::Lost(Loss::Random | Loss::Dropped) => Hindrance::Loss,
+        let Journey { ending, arrives, .. } = self.journeys.all()[index];
+        let is_sequence = run.extension().sequence.is_some();
+        let hindrance = match ending {
+            Ending::Arrived(_, Arrival::Handled) => None,
+            Ending::Arrived(_, Arrival::Waits) => Some(Hindrance::Pause),
+            Ending::Arrived(_, Arrival::NobodyThere) => Some(Hindrance::Crash),
+            Ending::Arrived(_, Arrival::QueueFull) => Some(Hindrance::Overload),
+            Ending::UnderWay if is_sequence && arrives > run.until() => Some(Hindrance::Withheld),
+            Ending::UnderWay | Ending::Arrived(_, Arrival::Queued) => Some(Hindrance::Delay),
+            Ending::Held(_) | Ending::Lost(Loss::Cut, _) => Some(Hindrance::Wall),
+            Ending::Lost(Loss::Dropped, _) if is_sequence => Some(Hindrance::Withheld),
+            Ending::Lost(Loss::Dropped, _) if is_part_of_crash() => Some(Hindrance::Unsent),
+            Ending::Lost(Loss::Random | Loss::Dropped, _) => Some(Hindrance::Loss),
         };
-        let end = End::Stopped(hindrance, step);
-        if let Some(known) = self.in_flight.get(&sent.id) {
-            self.messages[*known].end = end;
-            return;
+        let flight = &mut self.messages[index];
+        flight.end = hindrance.map_or(End::Handled(step), |hindrance| End::Stopped(hindrance, step));
+        if matches!(ending, Ending::Arrived(_, Arrival::Queued)) {
+            flight.queued = Some(step);
         }
-        let original = self.in_flight.get(&MessageId { copy: 0, ..sent.id }).map(|it| self.messages[*it]);
-        // An intervention may change a message that is older than the tape.
-        if original.is_none() && self.event(step).node.is_none() && self.first > Step(0) {
-            return;
-        }
-        let decided = self.decision_to_send(sent.id.link, step);
-        let origin = self.event(decided).origin;
-        let new = Flight {
-            id: sent.id,
-            kind: sent.kind,
-            sent: step,
-            decided,
-            origin,
-            end,
-            queued: None,
-            listed: step,
-        };
-        self.in_flight.insert(sent.id, self.messages.len());
-        self.messages.push(original.map_or(new, |it| Flight {
-            sent: it.sent,
-            decided: it.decided,
-            origin: it.origin,
-            ..new
-        }));
     }
 
     /// One sync releases the answers to all who have asked since its write.
@@ -197,25 +201,6 @@ impl Tape {
         let is_to_asker = self.event(written).handles.is_some_and(|it| self.messages[it].from() == link.to);
         let asked = self.last_handled.get(&Link::new(link.to, link.from)).filter(|asked| **asked > written);
         asked.filter(|_| !is_to_asker).map_or(written, |asked| *asked)
-    }
-
-    /// Returns the message if this step handles it.
-    fn arrive(&mut self, id: MessageId, arrival: Arrival, step: Step) -> Option<MessageIndex> {
-        let index = *self.in_flight.get(&id)?;
-        self.messages[index].end = match arrival {
-            Arrival::Handled => End::Handled(step),
-            Arrival::Waits => End::Stopped(Hindrance::Pause, step),
-            Arrival::Queued => End::Stopped(Hindrance::Delay, step),
-            Arrival::NobodyThere => End::Stopped(Hindrance::Crash, step),
-            Arrival::QueueFull => End::Stopped(Hindrance::Overload, step),
-        };
-        match arrival {
-            Arrival::Queued => self.messages[index].queued = Some(step),
-            Arrival::Handled => drop(self.last_handled.insert(id.link, step)),
-            _ => {}
-        }
-        // A message that has to wait is delivered a second time.
-        (arrival == Arrival::Handled).then(|| self.in_flight.remove(&id))?
     }
 
     /// Nothing is known about a step that is not on the tape.
@@ -230,8 +215,9 @@ impl Tape {
 
     /// The messages that were sent in these steps, in order.
     pub(super) fn sent_in(&self, steps: RangeInclusive<Step>) -> Range<MessageIndex> {
-        let start = self.messages.partition_point(|it| it.listed < *steps.start());
-        start..self.messages.partition_point(|it| it.listed <= *steps.end()).max(start)
+        let all = self.journeys.all();
+        let start = all.partition_point(|it| it.sent.step < *steps.start());
+        start..all.partition_point(|it| it.sent.step <= *steps.end()).max(start)
     }
 
     /// Those of them that pass a test.

@@ -5,10 +5,11 @@ use std::collections::BTreeMap;
 use netsplit_scenarios::open::open_read;
 use netsplit_scenarios::sequence::{Draft, LineResult};
 use netsplit_sim::describe::notation;
-use netsplit_sim::event::{self, Arrival, EventKind, Loss, Sent};
+use netsplit_sim::event::{EventKind, Sent};
 use netsplit_sim::history::{Moment, OpRow, Operation};
 use netsplit_sim::id::{MessageId, NodeId};
 use netsplit_sim::intervention::Intervention;
+use netsplit_sim::journey::Journeys;
 use netsplit_sim::run::{Run, Status};
 use netsplit_words::say;
 
@@ -49,6 +50,7 @@ struct Recorder<'a> {
     run: Box<dyn Run>,
     colours: ValueColours,
     servers: Vec<Shown>,
+    journeys: Journeys,
     messages: Vec<Recorded>,
     index_of: BTreeMap<MessageId, usize>,
     /// For each step, the message that it handles. A disk's report continues the step that has written.
@@ -75,6 +77,7 @@ impl<'a> Recorder<'a> {
             anomalies,
             colours: ValueColours::of_run(&*end),
             servers: run.topology().servers().map(|server| Shown::at_start(&*run, server)).collect(),
+            journeys: Journeys::default(),
             messages: Vec::new(),
             index_of: BTreeMap::new(),
             handled: Vec::new(),
@@ -124,11 +127,12 @@ impl<'a> Recorder<'a> {
     /// `before` has the lengths of the history and of the list of violations before the step.
     fn record_step(&mut self, step: usize, line: &LineResult, before: (usize, usize)) {
         let Some(&event) = self.run.event(self.run.step()) else { return };
+        self.journeys.follow(&*self.run, event.step, &|_| true);
         let mut handled = None;
         let mut node = event.kind.node();
         let is_named = matches!(event.kind, EventKind::Timer { .. }) && self.draft.fires_timer(step);
         match event.kind {
-            EventKind::Deliver { message, arrival, .. } => handled = self.receive(message, arrival),
+            EventKind::Deliver { message, .. } => handled = self.receive(message),
             EventKind::Durable { .. } => handled = event.cause.and_then(|cause| self.handled_in(cause.0)),
             EventKind::Intervene { index, refused: None } => {
                 let what = self.run.fault_schedule()[index as usize].what.clone();
@@ -174,6 +178,7 @@ impl<'a> Recorder<'a> {
 
     /// A script's servers may have roles, and send messages, before any event.
     fn record_start(&mut self) {
+        self.journeys.follow(&*self.run, self.run.step(), &|_| true);
         for server in self.run.topology().servers() {
             if self.draft.is_question() {
                 self.servers[usize::from(server.index())].forget_details();
@@ -227,8 +232,8 @@ impl<'a> Recorder<'a> {
             && script.as_ref().is_some_and(|it| it.is_relayed(sent.id));
         let is_ordered =
             request.is_none() && facts.sequences().script.is_some_and(|it| it.has_ordered_channels);
-        let fate = match sent.fate {
-            event::Fate::Lost(Loss::Cut) => Fate::Cut,
+        let fate = match self.fate(sent.id) {
+            Some(Fate::Cut) => Fate::Cut,
             _ if is_ordered => Fate::InFlight,
             _ => Fate::Withheld,
         };
@@ -250,11 +255,16 @@ impl<'a> Recorder<'a> {
         }
     }
 
+    fn fate(&self, id: MessageId) -> Option<Fate> {
+        Some(Fate::short_of_arrival(self.journeys.get(id)?.ending))
+    }
+
     /// A message that has waited at a paused server is delivered a second time, but has arrived only once.
-    fn receive(&mut self, id: MessageId, arrival: Arrival) -> Option<usize> {
+    fn receive(&mut self, id: MessageId) -> Option<usize> {
         let index = *self.index_of.get(&id)?;
+        let is_missed = self.fate(id) == Some(Fate::Missed);
         let recorded = &mut self.messages[index];
-        if matches!(arrival, Arrival::NobodyThere | Arrival::QueueFull) {
+        if is_missed {
             recorded.message.fate = Fate::Missed;
         } else if recorded.message.fate.is_lost() {
             let is_late = recorded.section < self.sections.len();

@@ -110,7 +110,7 @@ impl ArrowBuilder<'_> {
     /// The arrow of the message that this event delivers; `None` if the arrow already ends where the message waited.
     fn arrival(&self, event: &Event, id: MessageId, kind: u8) -> Option<Arrow> {
         let Some(course) = self.messages.delivered(id, event) else {
-            let arrow = self.arrow(id, kind, &Course::tail(event.time), &Ended::by(event))?;
+            let arrow = self.arrow(id, kind, &Course::tail(id, kind, event.time), &Ended::by(event))?;
             return Some(Arrow { stub: true, ..arrow });
         };
         if course.arrives() != Some(event.time) {

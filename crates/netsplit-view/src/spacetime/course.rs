@@ -2,7 +2,8 @@
 
 use netsplit_sim::event::{Arrival, Event, EventKind, Fate, Loss, Sent};
 use netsplit_sim::history::Moment;
-use netsplit_sim::id::Step;
+use netsplit_sim::id::{MessageId, Step};
+use netsplit_sim::journey::{Ending, Journey};
 use netsplit_sim::time::SimTime;
 
 /// How a message ended, as of the diagram's horizon.
@@ -46,8 +47,7 @@ pub(super) struct Course {
     pub(super) bends: Vec<At>,
     /// Whether an intervention affected the message other than by losing it.
     pub(super) changed: bool,
-    due: SimTime,
-    fate: Fate,
+    journey: Journey,
 }
 
 /// Where and how a message ended, as of the diagram's horizon.
@@ -75,22 +75,24 @@ impl Ended {
 impl Course {
     /// A course that starts at the fraction `along` of the link, with the fate decided at that time.
     pub(super) fn begin(sent: Moment, along: f64, row: &Sent) -> Self {
-        let began = (sent.time, along);
-        Self { sent, began, bends: Vec::new(), changed: false, due: row.deliver_at, fate: row.fate }
+        let journey = Journey::begin(sent, row);
+        Self { sent, began: (sent.time, along), bends: Vec::new(), changed: false, journey }
     }
 
     /// The last stretch of a message whose send event was evicted.
-    pub(super) fn tail(at: SimTime) -> Self {
-        let sent = Moment { step: Step(0), time: at };
-        let fate = Fate::Deliver;
-        Self { sent, began: (at, 0.8), bends: Vec::new(), changed: false, due: at, fate }
+    pub(super) fn tail(id: MessageId, kind: u8, at: SimTime) -> Self {
+        Self::begin(
+            Moment { step: Step(0), time: at },
+            0.8,
+            &Sent { id, kind, deliver_at: at, fate: Fate::Deliver },
+        )
     }
 
     /// Applies an intervention's change to the message.
-    pub(super) fn change(&mut self, at: SimTime, row: &Sent) {
-        self.bends.push((at, self.along(at)));
-        (self.due, self.fate) = (row.deliver_at, row.fate);
-        self.changed |= !matches!(row.fate, Fate::Lost(_));
+    pub(super) fn change(&mut self, at: Moment, row: &Sent) {
+        self.bends.push((at.time, self.along(at.time)));
+        self.journey.change(at, row);
+        self.changed |= !matches!(self.journey.ending, Ending::Lost(..));
     }
 
     /// The point of the last change, or else the start.
@@ -101,23 +103,23 @@ impl Course {
     /// The fraction of the link covered at a time after the last change.
     pub(super) fn along(&self, at: SimTime) -> f64 {
         let (since, along) = self.latest();
-        if self.fate == Fate::Held {
+        if matches!(self.journey.ending, Ending::Held(_)) {
             return along;
         }
-        let span = self.due.since(since).0.max(1) as f64;
+        let span = self.journey.arrives.since(since).0.max(1) as f64;
         along + (1.0 - along) * (at.since(since).0 as f64 / span).min(1.0)
     }
 
     /// The time at which the message will have covered this fraction of the link.
     fn when(&self, share: f64) -> SimTime {
         let (since, along) = self.latest();
-        let left = self.due.since(since).0 as f64;
+        let left = self.journey.arrives.since(since).0 as f64;
         SimTime(since.0 + (left * ((share - along) / (1.0 - along)).clamp(0.0, 1.0)) as u64)
     }
 
     /// The arrival time, if the message will arrive.
     pub(super) fn arrives(&self) -> Option<SimTime> {
-        (self.fate == Fate::Deliver).then_some(self.due)
+        (self.journey.ending == Ending::UnderWay).then_some(self.journey.arrives)
     }
 
     /// The state and position at the horizon of a message that has not arrived. `meets` returns how far along
@@ -126,12 +128,12 @@ impl Course {
         let ended = |end, at| Ended { end, at, arrived: None };
         let here = (horizon, self.along(horizon));
         let latest = self.latest();
-        let (why, share) = match self.fate {
-            Fate::Deliver => return ended(End::UnderWay, here),
-            Fate::Held => return ended(End::Held, here),
-            Fate::Lost(Loss::Random) => (Loss::Random, 0.5),
-            Fate::Lost(Loss::Dropped) => (Loss::Dropped, latest.1),
-            Fate::Lost(Loss::Cut) => (Loss::Cut, meets()),
+        let (why, share) = match self.journey.ending {
+            Ending::UnderWay | Ending::Arrived(..) => return ended(End::UnderWay, here),
+            Ending::Held(_) => return ended(End::Held, here),
+            Ending::Lost(why @ Loss::Random, _) => (why, 0.5),
+            Ending::Lost(why @ Loss::Dropped, _) => (why, latest.1),
+            Ending::Lost(why @ Loss::Cut, _) => (why, meets()),
         };
         // A message that was already past the wall when the wall was raised is lost where it was at that time.
         let share = share.max(latest.1);

@@ -47,7 +47,7 @@ impl<'a> Messages<'a> {
     pub(super) fn course(&self, sent: Step, row: &Sent, until: Step) -> Option<Course> {
         let mut course = self.begun(sent, row)?;
         for (_, moment, row) in self.changes_of(row.id).iter().filter(|(_, moment, _)| moment.step <= until) {
-            course.change(moment.time, row);
+            course.change(*moment, row);
         }
         Some(course)
     }

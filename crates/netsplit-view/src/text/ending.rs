@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_scenarios::assessment::Copies;
 use netsplit_sim::fault::{self, FaultKind};
 use netsplit_sim::history::{Function, OpRow, Outcome, Value};
 use netsplit_sim::id::{Link, NodeId, Step};
@@ -91,7 +92,8 @@ impl Leadership {
         let text = Vec::from_iter(sentences.into_iter().flatten()).join(" ");
         // An explanation knows only what has happened.
         let is_erased = |own: &&&Entry| {
-            !row.entries.iter().flatten().any(|it| (it.cell.index, it.epoch) == (own.cell.index, own.epoch))
+            let copies = own.operation.map(|write| Copies::of_entry(write, own.cell.index, own.epoch));
+            copies.is_some_and(|mut it| it.is_missing_at(run, self.leader))
         };
         let discarded = gone.first().filter(is_erased).and_then(|entry| request(run, entry));
         (!text.is_empty()).then(|| Ending { text, discarded: discarded.map(|row| row.invoked.step) })
