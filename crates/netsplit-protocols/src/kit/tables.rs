@@ -58,8 +58,10 @@ pub(crate) use or_empty;
 ///
 /// A rule is `routine` if it applies all the time and `notable` if it explains what is happening. Otherwise
 /// it is declared by its [`Mark`]: a moment that users look for. A `refusal` says why an order is not carried out.
+///
+/// A rule that a [`clues!`] table refers to names its values in brackets.
 macro_rules! rules {
-    ($($kind:ident $name:ident $(($section:expr))?: $sentence:literal;)*) => {
+    ($($kind:ident $name:ident $([$($value:ident),+])? $(($section:expr))?: $sentence:literal;)*) => {
         /// The rules. A note refers to a rule by its index in this table.
         pub(super) const RULES: &[netsplit_sim::describe::Rule] = &[$($crate::kit::tables::$kind(
             $crate::kit::tables::dashed!($name),
@@ -67,6 +69,7 @@ macro_rules! rules {
             $sentence,
         )),*];
         $crate::kit::tables::positions!(u16; $($name)*);
+        $($crate::kit::tables::values_of_rule!($name, $sentence $($(, $value)+)?);)*
 
         #[allow(dead_code, reason = "only protocols with orders have any")]
         pub(super) fn refusals() -> impl Iterator<Item = u16> {
@@ -76,6 +79,47 @@ macro_rules! rules {
     };
 }
 pub(crate) use rules;
+
+/// Defines the positions of a rule's values, as an enum with the name of the rule.
+macro_rules! values_of_rule {
+    ($name:ident, $sentence:literal) => {};
+    ($name:ident, $sentence:literal, $($value:ident),+) => {
+        #[allow(dead_code, non_camel_case_types, clippy::upper_case_acronyms)]
+        pub(super) enum $name { $($value),+ }
+        const _: () = assert!(
+            [$($name::$value),+].len() == $crate::kit::tables::placeholders($sentence),
+            "each value of the sentence needs one name"
+        );
+    };
+}
+pub(crate) use values_of_rule;
+
+pub(crate) const fn placeholders(sentence: &str) -> usize {
+    let (mut count, mut rest) = (0, sentence.as_bytes());
+    while let [first, others @ ..] = rest {
+        count += (*first == b'{') as usize;
+        rest = others;
+    }
+    count
+}
+
+/// A list of clues. `COMMIT: first ACKNOWLEDGED, index >= index;` stands for the first note of `ACKNOWLEDGED` whose
+/// value `index` is at least that of the later note of `COMMIT`. The module `rules` must be in scope.
+macro_rules! clues {
+    (@test ==) => { netsplit_sim::describe::evidence::Test::Same };
+    (@test >=) => { netsplit_sim::describe::evidence::Test::AtLeast };
+    (@takes first) => { true };
+    (@takes last) => { false };
+    ($($of:ident: $which:ident $rule:ident $(, $earlier:ident $test:tt $later:ident)*;)*) => {
+        &[$(netsplit_sim::describe::evidence::Clue {
+            of: rules::$of,
+            rule: rules::$rule,
+            tests: &[$(clues!(@test $test)(rules::$rule::$earlier as usize, rules::$of::$later as usize)),*],
+            takes_first: clues!(@takes $which),
+        }),*]
+    };
+}
+pub(crate) use clues;
 
 macro_rules! is_refusal {
     (refusal) => {

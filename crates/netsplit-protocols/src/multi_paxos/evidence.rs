@@ -1,31 +1,32 @@
-//! Which events prove the violations and the decisions of Multi-Paxos. The positions refer to the sentences in `rules.rs`.
+//! Which events prove the violations and the decisions of Multi-Paxos.
 
-use netsplit_sim::describe::evidence::Test::{AtLeast, Same};
-use netsplit_sim::describe::evidence::{Clue, Evidence};
+use netsplit_sim::describe::evidence::Evidence;
 
 use super::rules;
+use crate::kit::tables::clues;
 
 pub(super) const EVIDENCE: Evidence = Evidence {
-    conflicts: &[
+    conflicts: clues! {
         // The first value of the entry, and the leader of the second.
-        Clue::first(rules::CHOSEN_TWICE, rules::PROPOSE, &[Same(2, 0)]),
-        Clue::first(rules::CHOSEN_TWICE, rules::CHOSEN, &[Same(1, 0)]),
-        Clue::last(rules::CHOSEN_TWICE, rules::LEAD, &[]),
-        Clue::first(rules::TWO_PROPOSALS, rules::PROPOSE, &[Same(0, 0), Same(2, 1)]),
-        Clue::last(rules::LEARNED_UNCHOSEN, rules::ACCEPT, &[Same(0, 0), Same(2, 1)]),
+        CHOSEN_TWICE: first PROPOSE, index == index;
+        CHOSEN_TWICE: first CHOSEN, index == index;
+        CHOSEN_TWICE: last LEAD;
+        TWO_PROPOSALS: first PROPOSE, server == server, index == index;
+        LEARNED_UNCHOSEN: last ACCEPT, server == server, index == index;
         // The promise. A proposer makes one to itself.
-        Clue::last(rules::BROKE_PROMISE, rules::PROMISE, &[Same(0, 0)]),
-        Clue::last(rules::BROKE_PROMISE, rules::PREPARE, &[Same(0, 0), AtLeast(1, 2)]),
-        Clue::last(rules::FORGOT_PROMISE, rules::PROMISE, &[Same(0, 0), Same(2, 1)]),
-        Clue::last(rules::FORGOT_PROMISE, rules::PREPARE, &[Same(0, 0), Same(1, 1)]),
-    ],
-    quorums: &[Clue::first(rules::CHOSEN, rules::ACCEPT, &[Same(1, 0), Same(2, 1)])],
+        BROKE_PROMISE: last PROMISE, server == server;
+        BROKE_PROMISE: last PREPARE, server == server, round >= round;
+        FORGOT_PROMISE: last PROMISE, server == server, round == round;
+        FORGOT_PROMISE: last PREPARE, server == server, round == round;
+    },
+    quorums: clues! { CHOSEN: first ACCEPT, leader == server, index == index; },
     flaws: &[
-        rules::DISCARD_REPORTED,
-        rules::PREFER_LOWER,
-        rules::IGNORE_PROMISE,
-        rules::FORGET_PROMISE,
-        rules::LEAD_WITH_TOO_FEW,
+        ("propose-own-value", rules::DISCARD_REPORTED),
+        ("take-over-lowest", rules::PREFER_LOWER),
+        ("accept-below-promise", rules::IGNORE_PROMISE),
+        ("promise-not-persisted", rules::FORGET_PROMISE),
+        ("quorums-need-not-meet", rules::LEAD_WITH_TOO_FEW),
     ],
     rejections: &[rules::REFUSE_PREPARE, rules::REFUSE_ACCEPT],
+    why_not_leader: Some(super::questions::LEADS),
 };

@@ -19,7 +19,7 @@ use crate::kit::past::{Past, quoted};
 use crate::kit::questions::{about_row, last_row};
 
 /// Why is this server not the leader, or why is there no leader?
-const LEADS: u8 = 0;
+pub(super) const LEADS: u8 = 0;
 /// Why was a ballot rejected?
 const REFUSED: u8 = 1;
 /// Why is an entry not chosen?

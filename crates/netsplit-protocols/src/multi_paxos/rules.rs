@@ -4,8 +4,10 @@ use crate::kit::client::rules_with_clients;
 
 rules_with_clients! {
     // Phase 1.
-    notable PREPARE ("§2.2, phase 1"): "{node} has not heard from a leader and asks all others to promise its ballot {n}.";
-    notable PROMISE ("§2.2, phase 1"): "{node} promises {node} to accept nothing below its ballot {n}.";
+    notable PREPARE [server, round] ("§2.2, phase 1"):
+        "{node} has not heard from a leader and asks all others to promise its ballot {n}.";
+    notable PROMISE [server, proposer, round] ("§2.2, phase 1"):
+        "{node} promises {node} to accept nothing below its ballot {n}.";
     notable REFUSE_PREPARE ("§2.2, phase 1"):
         "{node} refuses to give {node} a promise: it has promised {node} a higher ballot (round {n}).";
     notable TOLD_CHOSEN ("§2.3"): "{node} was missing {n} chosen entries and learns them from {node}.";
@@ -14,23 +16,27 @@ rules_with_clients! {
         "{node} re-proposes the value accepted for entry {n} in round {n}: it may already be chosen.";
     notable FILL_HOLE ("§3"): "{node} proposes a no-op for entry {n}: no promise reports a value for it.";
     // Phase 2.
-    notable PROPOSE ("§3"): "{node} proposes {node}'s request for entry {n}.";
-    routine ACCEPT ("§2.2, phase 2"): "{node} accepts {node}'s proposal for entry {n}.";
+    notable PROPOSE [server, client, index] ("§3"): "{node} proposes {node}'s request for entry {n}.";
+    routine ACCEPT [server, leader, index] ("§2.2, phase 2"): "{node} accepts {node}'s proposal for entry {n}.";
     notable REFUSE_ACCEPT ("§2.2, phase 2"):
         "{node} refuses {node}'s proposal: it has promised {node} a higher ballot (round {n}).";
     routine PROPOSE_AGAIN ("§2.5"): "{node} resends its proposal for entry {n} to {n} servers that have not answered.";
-    commit CHOSEN ("§2.3"): "{node}: entry {n} is chosen, since {n} servers have accepted it.";
+    commit CHOSEN [server, index, acceptors] ("§2.3"):
+        "{node}: entry {n} is chosen, since {n} servers have accepted it.";
     notable STEP_DOWN ("§2.4"): "{node} learns of a higher ballot (round {n}) and steps down.";
     // Learning.
     routine LEARN ("§2.3"): "{node} knows that entry {n} is chosen.";
     routine ASK ("§2.3"): "{node} asks {node} for the chosen entries starting at {n}.";
     // Properties.
-    violation CHOSEN_TWICE ("§2.1"): "Two different values are chosen for entry {n}: {node} has accepted the second one.";
-    violation LEARNED_UNCHOSEN ("§2.1"): "{node} learned a value for entry {n} that has not been chosen.";
-    violation BROKE_PROMISE ("§2.2, phase 2"):
+    violation CHOSEN_TWICE [index, server] ("§2.1"):
+        "Two different values are chosen for entry {n}: {node} has accepted the second one.";
+    violation LEARNED_UNCHOSEN [server, index] ("§2.1"):
+        "{node} learned a value for entry {n} that has not been chosen.";
+    violation BROKE_PROMISE [server, index, round] ("§2.2, phase 2"):
         "{node} accepted entry {n} in round {n}, though it had promised a higher ballot.";
-    violation FORGOT_PROMISE ("§2.5"): "{node} has forgotten its promise for round {n}.";
-    violation TWO_PROPOSALS ("§2.2"): "{node} proposed two different values for entry {n} in round {n}.";
+    violation FORGOT_PROMISE [server, round] ("§2.5"): "{node} has forgotten its promise for round {n}.";
+    violation TWO_PROPOSALS [server, index, round] ("§2.2"):
+        "{node} proposed two different values for entry {n} in round {n}.";
     // Flaws.
     notable DISCARD_REPORTED ("§2.2, phase 2"):
         "Because of its flaw, {node} proposes a no-op for entry {n}, though a promise reports a value for it.";

@@ -1,29 +1,30 @@
-//! Which events prove the violations and the decisions of PBFT. The positions refer to the sentences in `rules.rs`.
+//! Which events prove the violations and the decisions of PBFT.
 
-use netsplit_sim::describe::evidence::Test::Same;
-use netsplit_sim::describe::evidence::{Clue, Evidence};
+use netsplit_sim::describe::evidence::Evidence;
 
 use super::rules;
+use crate::kit::tables::clues;
 
 pub(super) const EVIDENCE: Evidence = Evidence {
-    conflicts: &[
+    conflicts: clues! {
         // What was first decided for the sequence number.
-        Clue::first(rules::EXECUTED_DIFFERENTLY, rules::COMMIT, &[Same(0, 0), Same(2, 2)]),
-        Clue::first(rules::COMMITTED_LOST, rules::COMMIT, &[Same(2, 1)]),
-        Clue::first(rules::PREPARED_DIFFERENTLY, rules::PREPARED, &[Same(2, 1), Same(3, 2)]),
+        EXECUTED_DIFFERENTLY: first COMMIT, server == first, number == number;
+        COMMITTED_LOST: first COMMIT, number == number;
+        PREPARED_DIFFERENTLY: first PREPARED, number == number, view == view;
         // The lie, or the new view.
-        Clue::first(rules::EXECUTED_DIFFERENTLY, rules::EQUIVOCATE, &[Same(2, 2)]),
-        Clue::first(rules::PREPARED_DIFFERENTLY, rules::EQUIVOCATE, &[Same(2, 1), Same(3, 2)]),
-        Clue::last(rules::COMMITTED_LOST, rules::BEGIN_VIEW, &[Same(1, 2)]),
-        Clue::last(rules::BELIEVED_A_LIE, rules::LIE_TO_CLIENT, &[Same(1, 0)]),
-    ],
+        EXECUTED_DIFFERENTLY: first EQUIVOCATE, number == number;
+        PREPARED_DIFFERENTLY: first EQUIVOCATE, number == number, view == view;
+        COMMITTED_LOST: last BEGIN_VIEW, view == view;
+        BELIEVED_A_LIE: last LIE_TO_CLIENT, client == client;
+    },
     quorums: &[],
     flaws: &[
-        rules::PREPARE_WITH_TOO_FEW,
-        rules::ACCEPT_SECOND,
-        rules::TRUST_VIEW_CHANGE,
-        rules::TRUST_NEW_VIEW,
-        rules::TRUST_FIRST_REPLY,
+        ("small-quorums", rules::PREPARE_WITH_TOO_FEW),
+        ("accept-twice", rules::ACCEPT_SECOND),
+        ("unproven-view-change", rules::TRUST_VIEW_CHANGE),
+        ("unproven-new-view", rules::TRUST_NEW_VIEW),
+        ("first-reply", rules::TRUST_FIRST_REPLY),
     ],
     rejections: &[],
+    why_not_leader: None,
 };

@@ -8,8 +8,10 @@ rules! {
     routine PREPARE ("§4.2"): "{node} accepts {node}'s request as number {n} in view {n} and notifies the others.";
     notable REFUSE_SECOND ("§4.2"):
         "{node} rejects {node}'s request as number {n} in view {n}: it has already accepted a different one.";
-    notable PREPARED ("§4.2"): "{node} has prepared {node}'s request as number {n} in view {n}: a quorum has accepted it.";
-    commit COMMIT ("§4.2"): "{node} commits {node}'s request as number {n}: a quorum has prepared it in view {n}.";
+    notable PREPARED [server, client, number, view] ("§4.2"):
+        "{node} has prepared {node}'s request as number {n} in view {n}: a quorum has accepted it.";
+    commit COMMIT [server, client, number, view] ("§4.2"):
+        "{node} commits {node}'s request as number {n}: a quorum has prepared it in view {n}.";
     // Execution.
     routine PASS_ON ("§4.2"): "{node} forwards {node}'s request to {node}, the primary.";
     notable EXECUTE_WRITE ("§4.2"): "{node} executes number {n}: {key} is now {value}.";
@@ -27,14 +29,15 @@ rules! {
     notable ASK_FOR_VIEW ("§4.4"): "{node} asks for view {n}, in which {node} is the primary.";
     notable REFUSE_VIEW_CHANGE ("§4.4"):
         "{node} rejects {node}'s VIEW-CHANGE for view {n}: its claims are not signed by a quorum.";
-    election BEGIN_VIEW ("§4.4"): "{node} is the primary of view {n}: {n} servers have asked for it.";
+    election BEGIN_VIEW [server, view, askers] ("§4.4"):
+        "{node} is the primary of view {n}: {n} servers have asked for it.";
     notable ENTER_VIEW ("§4.4"): "{node} enters view {n}, in which {node} is the primary.";
     notable REFUSE_NEW_VIEW ("§4.4"):
         "{node} rejects {node}'s NEW-VIEW for view {n}: it does not follow from what a quorum reported.";
     // Lies.
-    notable EQUIVOCATE:
+    notable EQUIVOCATE [server, client, number, view]:
         "{node} lies: it tells only half of the servers that {node}'s request has number {n} in view {n}.";
-    notable LIE_TO_CLIENT: "{node} lies to {node}: it sends a wrong answer.";
+    notable LIE_TO_CLIENT [server, client]: "{node} lies to {node}: it sends a wrong answer.";
     // Clients.
     notable CLIENT_READ ("§4.1"): "{node} asks {node} to read {key}.";
     notable CLIENT_WRITE ("§4.1"): "{node} asks {node} to set {key} to {value}.";
@@ -47,14 +50,14 @@ rules! {
     client CLIENT_UNKNOWN ("§4.1"):
         "{node} times out: its request may have taken effect, or may still do so.";
     // Properties.
-    violation EXECUTED_DIFFERENTLY ("§4.5.1"):
+    violation EXECUTED_DIFFERENTLY [first, second, number] ("§4.5.1"):
         "{node} and {node}, both honest, have committed different requests as number {n}.";
-    violation COMMITTED_LOST ("§4.5.1"):
+    violation COMMITTED_LOST [server, number, view] ("§4.5.1"):
         "{node} accepts a request as number {n} in view {n} that differs from the committed one.";
-    violation PREPARED_DIFFERENTLY ("§4.2"):
+    violation PREPARED_DIFFERENTLY [server, number, view] ("§4.2"):
         "{node} has prepared a request as number {n} in view {n} that differs from one an honest server prepared \
          earlier.";
-    violation BELIEVED_A_LIE ("§4.1"): "{node} accepts an answer that no honest server gave.";
+    violation BELIEVED_A_LIE [client] ("§4.1"): "{node} accepts an answer that no honest server gave.";
     violation VIEW_FELL ("§4.4"): "{node} went back from view {n} to view {n}.";
     // Flaws.
     routine PREPARE_WITH_TOO_FEW ("§4.2"):

@@ -1,22 +1,28 @@
-//! Which events prove the violations and the decisions of quorum replication. The positions refer to the sentences in `rules.rs`.
+//! Which events prove the violations and the decisions of quorum replication.
 
-use netsplit_sim::describe::evidence::Test::Same;
-use netsplit_sim::describe::evidence::{Clue, Evidence};
+use netsplit_sim::describe::evidence::Evidence;
 
 use super::rules;
+use crate::kit::tables::clues;
 
 pub(super) const EVIDENCE: Evidence = Evidence {
-    conflicts: &[
+    conflicts: clues! {
         // How the server came by what it has lost.
-        Clue::last(rules::VERSION_LOST, rules::STORE, &[Same(0, 0), Same(1, 1)]),
-        Clue::last(rules::HINT_LOST, rules::STORE_HINT, &[Same(0, 0), Same(1, 1), Same(2, 2)]),
-        Clue::last(rules::SAME_NAME, rules::STORE, &[Same(0, 1), Same(1, 2)]),
+        VERSION_LOST: last STORE, server == server, key == key;
+        HINT_LOST: last STORE_HINT, server == server, key == key, home == home;
+        SAME_NAME: last STORE, server == second, key == key;
         // The delete, and the end of its tombstone.
-        Clue::first(rules::RESURRECTED, rules::STORE_TOMBSTONE, &[Same(1, 1)]),
-        Clue::last(rules::RESURRECTED, rules::PURGE, &[Same(1, 1)]),
-        Clue::last(rules::READ_WENT_BACK, rules::READ_DONE, &[Same(2, 1), Same(3, 3)]),
-    ],
+        RESURRECTED: first STORE_TOMBSTONE, key == key;
+        RESURRECTED: last PURGE, key == key;
+        READ_WENT_BACK: last READ_DONE, key == key, value == newer;
+    },
     quorums: &[],
-    flaws: &[rules::REPAIR_BLINDLY, rules::DROP_HINTS, rules::REUSE_NAMES, rules::ACKNOWLEDGE_EARLY],
+    flaws: &[
+        ("blind-repair", rules::REPAIR_BLINDLY),
+        ("hints-dropped", rules::DROP_HINTS),
+        ("dots-reused", rules::REUSE_NAMES),
+        ("ack-before-durable", rules::ACKNOWLEDGE_EARLY),
+    ],
     rejections: &[],
+    why_not_leader: None,
 };

@@ -19,7 +19,8 @@ rules! {
     routine LATE_ACK ("§4.5"):
         "{node} learns from {node} that {key} is stored there too; the client already has its answer.";
     routine READ_REPLY ("§4.5"): "{node} has {n} of {n} replies for {key}.";
-    notable READ_DONE ("§4.5"): "{node} has its {n} replies for {key} and picks the newest: {value}.";
+    notable READ_DONE [server, replies, key, value] ("§4.5"):
+        "{node} has its {n} replies for {key} and picks the newest: {value}.";
     notable READ_DONE_SIBLINGS ("§4.4"):
         "{node} has its {n} replies for {key}, with {n} concurrent versions. It returns them all.";
     notable GIVE_UP_WRITE ("§4.5"):
@@ -33,14 +34,14 @@ rules! {
     routine PROBE ("§4.8.3"): "{node} probes the servers that it believes are down; servers: {n}.";
     notable STAND_IN ("§4.6"): "{node} falls back to {node} as a stand-in for {node} for {key}.";
     // Replicas.
-    notable STORE ("§4.5"): "{node} stores {key} as sent by {node}: {value}.";
+    notable STORE [server, key, sender, value] ("§4.5"): "{node} stores {key} as sent by {node}: {value}.";
     notable STORE_BESIDE ("§4.4"):
         "{node} stores {node}'s version alongside its own and now has {key} in {n} concurrent versions.";
     routine STORE_KNOWN ("§4.4"): "{node} keeps its version of {key}, which is at least as new as the one from {node}.";
     notable STORE_OLDER_CLOCK ("§4.4"):
         "{node} drops the value from {node}, {value}: its timestamp is older than that of the stored value, {value}.";
     notable STORE_OVERWRITE ("§5"): "{node} overwrites {key} with {node}'s version without comparing them.";
-    notable STORE_HINT ("§4.6"): "{node} stores {key} for {node} until it can hand it over.";
+    notable STORE_HINT [server, key, home] ("§4.6"): "{node} stores {key} for {node} until it can hand it over.";
     routine TELL ("§4.5"): "{node} sends {node} its versions of {key}.";
     // Hinted handoff and movement.
     notable HANDOFF ("§4.6"): "{node} tries to hand off its hints to {node}; keys: {n}.";
@@ -75,16 +76,20 @@ rules! {
         "{node} learns from {node} that the outcome is unknown: {key} may have been written, or may be written later.";
     client CLIENT_UNKNOWN ("§4.1"): "{node} times out: its request may have taken effect, or may still do so.";
     // Properties.
-    violation VERSION_LOST ("§4.4"): "{node} has lost a version of {key}, {value}, though it has none that descends from it.";
+    violation VERSION_LOST [server, key, value] ("§4.4"):
+        "{node} has lost a version of {key}, {value}, though it has none that descends from it.";
     violation SIBLING_FOLLOWS ("§4.4"):
         "{node} stores two versions of {key} as siblings, but one descends from the other.";
     violation ACKNOWLEDGED_MISSING ("§4.5"):
         "{node} reports that {key} is written, but only {n} disks have it, not {n}.";
-    violation SAME_NAME ("§4.4"): "{node} and {node} have two values of {key} under the same name.";
-    violation HINT_LOST ("§4.6"):
+    violation SAME_NAME [first, second, key] ("§4.4"):
+        "{node} and {node} have two values of {key} under the same name.";
+    violation HINT_LOST [server, key, home] ("§4.6"):
         "{node} has lost {key}, which it held for {node}, although that server has not stored it yet.";
-    violation RESURRECTED: "At {node}, the deleted {key} is {value} again: a replica missed the delete, and the tombstone is gone.";
-    violation READ_WENT_BACK: "{node} answers a quorum read of {key} with {value}, although an earlier one returned the newer {value}.";
+    violation RESURRECTED [server, key, value]:
+        "At {node}, the deleted {key} is {value} again: a replica missed the delete, and the tombstone is gone.";
+    violation READ_WENT_BACK [server, key, value, newer]:
+        "{node} answers a quorum read of {key} with {value}, although an earlier one returned the newer {value}.";
     // Levels.
     notable WRITE_AT_LEVEL: "{node} sends {key} to all replicas that seem up; at level {text}, it waits for {n}.";
     notable READ_AT_LEVEL: "{node} reads {key} at level {text}, and asks only the nearest replicas: {n}.";
@@ -96,8 +101,8 @@ rules! {
     // Deletes, hints and repair.
     notable CLIENT_DELETE: "{node} asks {node} to delete {key}.";
     client CLIENT_DELETE_DONE: "{node} learns from {node} that {key} is deleted.";
-    notable STORE_TOMBSTONE: "{node} stores a tombstone for {key}, as sent by {node}.";
-    notable PURGE: "{node} drops its tombstone for {key}: the grace period is over.";
+    notable STORE_TOMBSTONE [server, key, sender]: "{node} stores a tombstone for {key}, as sent by {node}.";
+    notable PURGE [server, key]: "{node} drops its tombstone for {key}: the grace period is over.";
     notable HINT_WINDOW_OVER: "{node} stores no hint: {node} has been down for longer than the hint window.";
     notable HINT_EXPIRED: "{node} drops its hint of {key} for {node}: it is older than the grace period.";
     notable HINT_ORPHANED: "{node} drops its hint of {key} for {node}, which has been removed.";

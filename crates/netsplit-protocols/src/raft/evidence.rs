@@ -1,52 +1,53 @@
-//! Which events prove the violations and the decisions of Raft. The positions refer to the sentences in `rules.rs`.
+//! Which events prove the violations and the decisions of Raft.
 
-use netsplit_sim::describe::evidence::Test::{AtLeast, Same};
-use netsplit_sim::describe::evidence::{Clue, Evidence};
+use netsplit_sim::describe::evidence::Evidence;
 
 use super::rules;
+use crate::kit::tables::clues;
 
 pub(super) const EVIDENCE: Evidence = Evidence {
-    conflicts: &[
+    conflicts: clues! {
         // The other election, or the other vote, of the term.
-        Clue::first(rules::TWO_LEADERS, rules::BECOME_LEADER, &[Same(0, 0), Same(3, 2)]),
-        Clue::first(rules::VOTED_TWICE, rules::GRANT_VOTE, &[Same(0, 0), Same(2, 3)]),
-        Clue::first(rules::VOTED_TWICE, rules::START_ELECTION, &[Same(0, 0), Same(2, 3)]),
-        Clue::first(rules::VOTED_TWICE, rules::PRE_VOTE_WON, &[Same(0, 0), Same(1, 3)]),
-        Clue::first(rules::LOGS_DIFFER, rules::BECOME_LEADER, &[Same(3, 2)]),
-        Clue::last(rules::LOGS_DIFFER, rules::BECOME_LEADER, &[Same(3, 2)]),
-        Clue::last(rules::LEADER_REWROTE, rules::BECOME_LEADER, &[Same(0, 0)]),
+        TWO_LEADERS: first BECOME_LEADER, server == first, term == term;
+        VOTED_TWICE: first GRANT_VOTE, server == server, term == term;
+        VOTED_TWICE: first START_ELECTION, server == server, term == term;
+        VOTED_TWICE: first PRE_VOTE_WON, server == server, term == term;
+        LOGS_DIFFER: first BECOME_LEADER, term == term;
+        LOGS_DIFFER: last BECOME_LEADER, term == term;
+        LEADER_REWROTE: last BECOME_LEADER, server == server;
         // The commit of the entry, and how the server came by its own.
-        Clue::first(rules::LEADER_INCOMPLETE, rules::COMMIT, &[AtLeast(1, 2)]),
-        Clue::first(rules::LEADER_INCOMPLETE, rules::COMMIT_OLD_TERM, &[AtLeast(1, 2)]),
-        Clue::first(rules::APPLIED_DIFFERENTLY, rules::COMMIT, &[AtLeast(1, 1)]),
-        Clue::last(rules::APPLIED_DIFFERENTLY, rules::TAKE_REQUEST, &[Same(0, 0), Same(2, 1)]),
-        Clue::last(rules::APPLIED_DIFFERENTLY, rules::APPEND, &[Same(0, 0), AtLeast(3, 1)]),
-        Clue::last(rules::TOOK_FOR_COMMITTED, rules::BECOME_LEADER, &[Same(0, 0)]),
-        Clue::last(rules::EXECUTED_TWICE, rules::INSTALL_SNAPSHOT, &[Same(0, 1)]),
-        Clue::first(rules::EXECUTED_TWICE, rules::APPLY_REPEATED, &[Same(1, 2)]),
+        LEADER_INCOMPLETE: first COMMIT, index >= index;
+        LEADER_INCOMPLETE: first COMMIT_OLD_TERM, index >= index;
+        APPLIED_DIFFERENTLY: first COMMIT, index >= index;
+        APPLIED_DIFFERENTLY: last TAKE_REQUEST, server == server, index == index;
+        APPLIED_DIFFERENTLY: last APPEND, server == server, index >= index;
+        TOOK_FOR_COMMITTED: last BECOME_LEADER, server == server;
+        EXECUTED_TWICE: last INSTALL_SNAPSHOT, server == second;
+        EXECUTED_TWICE: first APPLY_REPEATED, index == index;
         // How the server entered the term.
-        Clue::last(rules::TERM_FELL, rules::ADOPT_TERM, &[Same(0, 0), Same(2, 1)]),
-        Clue::last(rules::TERM_FELL, rules::START_ELECTION, &[Same(0, 0), Same(2, 1)]),
-    ],
-    quorums: &[
-        Clue::first(rules::BECOME_LEADER, rules::COUNT_VOTE, &[Same(0, 0), Same(3, 3)]),
-        Clue::first(rules::COMMIT, rules::ACKNOWLEDGED, &[Same(0, 0), AtLeast(2, 1)]),
-        Clue::first(rules::COMMIT_OLD_TERM, rules::ACKNOWLEDGED, &[Same(0, 0), AtLeast(2, 1)]),
-    ],
+        TERM_FELL: last ADOPT_TERM, server == server, term == before;
+        TERM_FELL: last START_ELECTION, server == server, term == before;
+    },
+    quorums: clues! {
+        BECOME_LEADER: first COUNT_VOTE, server == server, term == term;
+        COMMIT: first ACKNOWLEDGED, server == server, index >= index;
+        COMMIT_OLD_TERM: first ACKNOWLEDGED, server == server, index >= index;
+    },
     flaws: &[
-        rules::COUNT_STALE_VOTE,
-        rules::COUNT_OLD_REPLICAS,
-        rules::FORGET_VOTE,
-        rules::RESET_VOTE,
-        rules::REPLY_EARLY,
-        rules::COUNT_LIVE_ONLY,
-        rules::COMMIT_UNCONFIRMED,
-        rules::SWITCH_DIRECTLY,
-        rules::CHANGE_EARLY,
-        rules::FORGET_SESSIONS,
-        rules::KEEP_LEASE,
-        rules::VOTE_FOR_OLDER_LOG,
-        rules::TRUNCATE_NEEDLESSLY,
+        ("count-stale-votes", rules::COUNT_STALE_VOTE),
+        ("commit-old-terms", rules::COUNT_OLD_REPLICAS),
+        ("vote-not-persisted", rules::FORGET_VOTE),
+        ("vote-reset-in-term", rules::RESET_VOTE),
+        ("reply-before-durable", rules::REPLY_EARLY),
+        ("majority-of-live", rules::COUNT_LIVE_ONLY),
+        ("commit-last-index", rules::COMMIT_UNCONFIRMED),
+        ("direct-switch", rules::SWITCH_DIRECTLY),
+        ("change-before-commit", rules::CHANGE_EARLY),
+        ("snapshot-without-sessions", rules::FORGET_SESSIONS),
+        ("lease-outlives-transfer", rules::KEEP_LEASE),
+        ("no-election-restriction", rules::VOTE_FOR_OLDER_LOG),
+        ("longest-log-wins", rules::VOTE_FOR_OLDER_LOG),
+        ("always-truncate", rules::TRUNCATE_NEEDLESSLY),
     ],
     rejections: &[
         rules::REFUSE_APPEND,
@@ -56,4 +57,5 @@ pub(super) const EVIDENCE: Evidence = Evidence {
         rules::PRE_VOTE_REFUSE_LEADER,
         rules::PRE_VOTE_REFUSE_LOG,
     ],
+    why_not_leader: Some(super::questions::LEADS),
 };

@@ -5,11 +5,12 @@ use crate::kit::tables::rules;
 rules! {
     routine START ("§5.1"): "{node} starts as a follower in term {n}, with {n} entries on its disk.";
     // Elections.
-    notable START_ELECTION ("§5.2"):
+    notable START_ELECTION [server, silence, term] ("§5.2"):
         "{node} has not heard from a leader for {ns} and asks all others for their votes in term {n}.";
     notable START_PRE_VOTE ("dissertation §9.6"):
         "{node} has not heard from a leader for {ns} and asks all others whether they would vote for it in term {n}.";
-    notable PRE_VOTE_WON ("dissertation §9.6"): "{node} could win, and asks all others for their votes in term {n}.";
+    notable PRE_VOTE_WON [server, term] ("dissertation §9.6"):
+        "{node} could win, and asks all others for their votes in term {n}.";
     routine PRE_VOTE_GRANT ("dissertation §9.6"): "{node} would vote for {node} in term {n}.";
     notable PRE_VOTE_REFUSE_LEADER ("dissertation §9.6"):
         "{node} believes that there still is a leader and would not vote for {node}.";
@@ -17,15 +18,17 @@ rules! {
         "{node} would not vote for {node}, whose log is less up-to-date than its own.";
     notable DISREGARD_REQUEST_VOTE ("§6"):
         "{node} believes that there still is a leader and ignores {node}'s RequestVote.";
-    notable GRANT_VOTE ("§5.2"): "{node} votes for {node} in term {n}.";
+    notable GRANT_VOTE [server, candidate, term] ("§5.2"): "{node} votes for {node} in term {n}.";
     notable REFUSE_VOTE_GIVEN ("§5.2"): "{node} denies {node} its vote: in term {n} it already voted for {node}.";
     notable REFUSE_VOTE_LOG ("§5.4.1"):
         "{node} denies {node} its vote in term {n}: the candidate's log is less up-to-date than its own.";
-    routine COUNT_VOTE ("§5.2"): "{node} has {n} of the {n} votes it needs in term {n}.";
+    routine COUNT_VOTE [server, votes, needed, term] ("§5.2"): "{node} has {n} of the {n} votes it needs in term {n}.";
     routine IGNORE_STALE_REPLY ("§5.1"): "{node} ignores a stale reply that {node} sent in term {n}.";
-    election BECOME_LEADER ("§5.2"): "{node} has {n} of {n} votes, a majority, and becomes leader of term {n}.";
+    election BECOME_LEADER [server, votes, voters, term] ("§5.2"):
+        "{node} has {n} of {n} votes, a majority, and becomes leader of term {n}.";
     // Terms and roles.
-    routine ADOPT_TERM ("§5.1"): "{node} learns from {node} that term {n} has started, and leaves term {n}.";
+    routine ADOPT_TERM [server, sender, term, before] ("§5.1"):
+        "{node} learns from {node} that term {n} has started, and leaves term {n}.";
     notable REFUSE_STALE_TERM ("§5.1"): "{node} rejects {node}'s request for term {n}: it is already in term {n}.";
     notable STEP_DOWN ("§5.1"): "{node} steps down as leader of term {n}; the outcome of {n} requests is unknown to it.";
     notable GIVE_UP_CANDIDACY ("§5.2"): "{node} gives up its candidacy for term {n}.";
@@ -34,17 +37,19 @@ rules! {
     // Log replication.
     routine BROADCAST ("§5.2"): "{node} announces that it is the leader of term {n}.";
     routine HEAR_LEADER ("§5.2"): "{node} hears from {node}, the leader of term {n}, and remains a follower.";
-    notable APPEND ("§5.3"): "{node} appends entries from {node}: its log grows from index {n} to index {n}.";
+    notable APPEND [server, leader, before, index] ("§5.3"):
+        "{node} appends entries from {node}: its log grows from index {n} to index {n}.";
     notable DELETE_CONFLICT ("§5.3"):
         "{node} deletes its entries from index {n} on: they conflict with those from {node}, the leader of term {n}.";
     notable REFUSE_APPEND ("§5.3"):
         "{node} rejects {node}'s AppendEntries: its log lacks the preceding entry, from term {n} at index {n}.";
     notable BACKTRACK ("§5.3"): "{node} will retry {node} with the entries starting at index {n}.";
-    routine ACKNOWLEDGED ("§5.3"): "{node} learns that {node}'s log matches up to index {n}.";
+    routine ACKNOWLEDGED [server, follower, index] ("§5.3"): "{node} learns that {node}'s log matches up to index {n}.";
     routine OWN_LOG_DURABLE ("§5.3"): "{node} has written its own log to disk up to index {n}.";
     // Commitment.
-    commit COMMIT ("§5.3"): "{node} commits up to index {n}: an entry from its own term {n} is on a majority.";
-    commit COMMIT_OLD_TERM ("§5.4.2"):
+    commit COMMIT [server, index, term] ("§5.3"):
+        "{node} commits up to index {n}: an entry from its own term {n} is on a majority.";
+    commit COMMIT_OLD_TERM [server, index, term] ("§5.4.2"):
         "{node} commits up to index {n} by counting replicas, though that entry is from the older term {n}.";
     notable OLDER_TERM_NOT_COMMITTED ("§5.4.2"):
         "{node} does not commit index {n}, though a majority has it: the entry's term {n} is older than term {n}.";
@@ -53,9 +58,10 @@ rules! {
     routine APPLY_READ ("§8"): "{node} applies index {n}: a read of {key} returns {value}.";
     routine APPLY_REFUSED ("§5.3"): "{node} applies index {n}: {key} is {value}, not the expected value.";
     routine APPLY_NOOP ("§8"): "{node} applies index {n}, which is a no-op.";
-    notable APPLY_REPEATED ("§8"): "{node} applies index {n}, finds a command it has applied before, and does nothing.";
+    notable APPLY_REPEATED [server, index] ("§8"):
+        "{node} applies index {n}, finds a command it has applied before, and does nothing.";
     // Client interaction: servers.
-    notable TAKE_REQUEST ("§8"): "{node} appends {node}'s request to its log at index {n}.";
+    notable TAKE_REQUEST [server, client, index] ("§8"): "{node} appends {node}'s request to its log at index {n}.";
     routine REQUEST_KNOWN ("§8"): "{node} is already processing this request from {node}.";
     routine REPEAT_ANSWER ("§8"): "{node} has already applied this request from {node} and resends the answer.";
     notable REDIRECT ("§8"): "{node} is not the leader and redirects {node} to {node}.";
@@ -81,18 +87,20 @@ rules! {
         "{node} learns from {node} that {key} did not have the expected value, so nothing changed.";
     client CLIENT_UNKNOWN ("§8"): "{node} times out: its request may have taken effect, or may still do so.";
     // Properties.
-    violation TWO_LEADERS ("§5.2"): "{node} and {node} both lead term {n}.";
-    violation LEADER_REWROTE ("§5.3"): "{node}, leader of term {n}, changed its own log at or before index {n}.";
-    violation LOGS_DIFFER ("§5.3"):
+    violation TWO_LEADERS [first, second, term] ("§5.2"): "{node} and {node} both lead term {n}.";
+    violation LEADER_REWROTE [server, term, index] ("§5.3"):
+        "{node}, leader of term {n}, changed its own log at or before index {n}.";
+    violation LOGS_DIFFER [first, second, term, index] ("§5.3"):
         "{node} and {node} both have an entry from term {n} at index {n}, but their logs differ up to that index.";
-    violation LEADER_INCOMPLETE ("§5.4"):
+    violation LEADER_INCOMPLETE [server, term, index, committed_in] ("§5.4"):
         "{node} leads term {n} without the entry at index {n} that was committed in term {n}.";
-    violation APPLIED_DIFFERENTLY ("§5.4.3"):
+    violation APPLIED_DIFFERENTLY [server, index] ("§5.4.3"):
         "{node} applied a different entry at index {n} from the one applied there before.";
-    violation TERM_FELL ("§5.1"): "{node} went back from term {n} to term {n}.";
-    violation VOTED_TWICE ("§5.2"): "{node} voted for both {node} and {node} in term {n}.";
+    violation TERM_FELL [server, before, after] ("§5.1"): "{node} went back from term {n} to term {n}.";
+    violation VOTED_TWICE [server, first, second, term] ("§5.2"):
+        "{node} voted for both {node} and {node} in term {n}.";
     violation COMMIT_FELL ("§5.3"): "The commit index of {node} fell from {n} to {n}.";
-    violation TOOK_FOR_COMMITTED ("§5.4.2"):
+    violation TOOK_FOR_COMMITTED [server, index] ("§5.4.2"):
         "{node} believes that index {n} is committed, but no leader has put an entry of its own term, at this index or later, on a majority of disks.";
     // Orders.
     notable ACCEPT_ORDER: "{node} accepts the order about {node}.";
@@ -133,8 +141,10 @@ rules! {
     // Snapshots.
     notable TAKE_SNAPSHOT ("§7"): "{node} takes a snapshot up to index {n}; its log now starts at index {n}.";
     notable SEND_SNAPSHOT ("§7"): "{node} has discarded entries that {node} needs, and sends its snapshot up to index {n}.";
-    notable INSTALL_SNAPSHOT ("§7"): "{node} replaces its log and its state with {node}'s snapshot up to index {n}.";
-    violation EXECUTED_TWICE ("§8"): "{node} and {node} have applied the same entries up to index {n}, but {node} has executed a command twice.";
+    notable INSTALL_SNAPSHOT [server, leader, index] ("§7"):
+        "{node} replaces its log and its state with {node}'s snapshot up to index {n}.";
+    violation EXECUTED_TWICE [first, second, index, culprit] ("§8"):
+        "{node} and {node} have applied the same entries up to index {n}, but {node} has executed a command twice.";
     // Reads at followers.
     notable ASK_READ_INDEX ("dissertation §6.4"): "{node} asks {node} for its commit index before it answers {node}'s read.";
     routine SEND_READ_INDEX ("dissertation §6.4"): "{node} is still the leader, and tells {node} to apply up to index {n}.";

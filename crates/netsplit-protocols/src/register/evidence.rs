@@ -1,22 +1,30 @@
-//! Which events prove the violations and the decisions of the register. The positions refer to the sentences in `rules.rs`.
+//! Which events prove the violations and the decisions of the register.
 
-use netsplit_sim::describe::evidence::Test::Same;
-use netsplit_sim::describe::evidence::{Clue, Evidence};
+use netsplit_sim::describe::evidence::Evidence;
 
 use super::rules;
+use crate::kit::tables::clues;
 
 pub(super) const EVIDENCE: Evidence = Evidence {
-    conflicts: &[
+    conflicts: clues! {
         // How the other server came by its value: as a replica, or as the coordinator.
-        Clue::last(rules::TWO_VALUES, rules::STORE, &[Same(0, 0), Same(2, 2), Same(3, 3)]),
-        Clue::last(rules::TWO_VALUES, rules::CHOOSE_TAG, &[Same(0, 0), Same(3, 3)]),
-        Clue::last(rules::TWO_PRIMARIES, rules::TAKE_OVER_OFFICE, &[Same(0, 0)]),
-        Clue::last(rules::ACKNOWLEDGED_IS_GONE, rules::CLIENT_WRITE_DONE, &[Same(0, 1)]),
-        Clue::last(rules::ACKNOWLEDGED_IS_GONE, rules::DROP_BACKUP, &[Same(1, 0)]),
-        Clue::last(rules::ACKNOWLEDGED_IS_GONE, rules::TAKE_OVER_OFFICE, &[Same(0, 0)]),
-        Clue::last(rules::INVENTED, rules::TAKE_ADD, &[Same(0, 2), Same(2, 1)]),
-    ],
+        TWO_VALUES: last STORE, server == first, key == key, tag == tag;
+        TWO_VALUES: last CHOOSE_TAG, server == first, tag == tag;
+        TWO_PRIMARIES: last TAKE_OVER_OFFICE, server == first;
+        ACKNOWLEDGED_IS_GONE: last CLIENT_WRITE_DONE, client == client;
+        ACKNOWLEDGED_IS_GONE: last DROP_BACKUP, backup == server;
+        ACKNOWLEDGED_IS_GONE: last TAKE_OVER_OFFICE, server == server;
+        FAILED_BUT_STORED: last CHOOSE_TAG, server == server, client == client;
+        FAILED_BUT_STORED: last STORE, server == server, key == key;
+        INVENTED: last TAKE_ADD, server == author, key == key;
+    },
     quorums: &[],
-    flaws: &[rules::SKIP_WRITE_BACK, rules::OMIT_WRITER, rules::REPORT_FAILURE, rules::ADD_COUNTS],
+    flaws: &[
+        ("read-without-write-back", rules::SKIP_WRITE_BACK),
+        ("tag-without-client", rules::OMIT_WRITER),
+        ("timeout-is-failure", rules::REPORT_FAILURE),
+        ("merge-by-sum", rules::ADD_COUNTS),
+    ],
     rejections: &[],
+    why_not_leader: None,
 };

@@ -15,11 +15,12 @@ rules! {
     notable QUERY (ABD): "{node} queries all replicas for {key} on behalf of {node}; it needs {n}.";
     routine QUERY_ANSWERED (ABD): "{node} receives {value} from {node} with tag number {n}.";
     routine QUERY_ANSWERED_PLAIN: "{node} receives {node}'s state for {key}.";
-    notable CHOOSE_TAG (ABD): "{node} has replies from {n} replicas and assigns {node}'s write the number {n}.";
+    notable CHOOSE_TAG [server, replies, client, tag] (ABD):
+        "{node} has replies from {n} replicas and assigns {node}'s write the number {n}.";
     notable WRITE_BACK (ABD):
         "{node} has read {value} with tag number {n} and writes it back to a majority before answering {node}.";
     notable ANSWER_WITHOUT_WRITE_BACK: "{node} answers {node} with {value} without first writing it back to a majority.";
-    routine STORE (ABD): "{node} stores {value} under {key} with tag number {n}.";
+    routine STORE [server, value, key, tag] (ABD): "{node} stores {value} under {key} with tag number {n}.";
     routine STORE_KNOWN (ABD): "{node} already has {key} with the same or a higher tag number.";
     routine STORED_BY (ABD): "{node} learns that {node} has stored it: {n} of {n}.";
     commit ON_ENOUGH (ABD): "{node} sees {n} replicas ({n} needed) storing {node}'s update.";
@@ -40,7 +41,8 @@ rules! {
     notable ANSWER_LOCALLY_COUNT: "{node} answers {node} from its own store: the count of {key} is {int}.";
     notable ANSWER_LOCALLY_MANY (DYNAMO): "{node} answers {node} from its own store: {key} has {n} values.";
     notable TAKE_LOCALLY: "{node} accepts {node}'s update of {key}: {value}. The others learn of it later.";
-    notable TAKE_ADD (CRDT): "{node} adds {int} to {key} for {node}. The others learn of it later.";
+    notable TAKE_ADD [server, amount, key, client] (CRDT):
+        "{node} adds {int} to {key} for {node}. The others learn of it later.";
     notable TAKE_REMOVE (CRDT): "{node} removes {int} from {key} for {node}. The others learn of it later.";
     notable DROP_OLDER_OWN:
         "{node} accepts {node}'s write of {value} but drops it immediately: by its clock, {key} already has a \
@@ -68,10 +70,11 @@ rules! {
     fault BLOCKED:
         "{node} still has no reply from {n} backups, cannot continue without them, and tells {node} that the \
          outcome is unknown.";
-    fault DROP_BACKUP: "{node} hears nothing from {node}, assumes that it has crashed, and continues without it.";
+    fault DROP_BACKUP [server, backup]:
+        "{node} hears nothing from {node}, assumes that it has crashed, and continues without it.";
     routine HEARTBEAT: "{node} announces to all others that it is primary of view {n}.";
     routine HEAR_PRIMARY: "{node} hears from {node}, the primary of view {n}, and remains a backup.";
-    election TAKE_OVER_OFFICE:
+    election TAKE_OVER_OFFICE [server, primary, silence, view]:
         "{node} has not heard from {node} for {ns}, assumes that it has crashed, and becomes primary of view {n}.";
     election STEP_DOWN: "{node} learns of view {n} and is no longer primary; {n} requests remain unanswered.";
     notable ENTER_VIEW: "{node} learns from {node} about view {n} and waits to be brought up to date.";
@@ -90,7 +93,7 @@ rules! {
     client CLIENT_READ_DONE: "{node} receives {node}'s answer: {key} is {value}.";
     client CLIENT_READ_COUNT: "{node} gets {node}'s answer: the count of {key} is {int}.";
     client CLIENT_READ_MANY: "{node} gets {node}'s answer: {key} has {n} values.";
-    client CLIENT_WRITE_DONE: "{node} learns from {node} that {key} is now {value}.";
+    client CLIENT_WRITE_DONE [client, server, key, value]: "{node} learns from {node} that {key} is now {value}.";
     client CLIENT_UPDATE_DONE: "{node} learns from {node} that its update of {key} was accepted.";
     client CLIENT_REFUSED: "{node}'s request is refused by {node}: {key} is unchanged.";
     client CLIENT_TOLD_FAILED: "{node} is told by {node} that its write of {key} failed, which may not be true.";
@@ -100,12 +103,16 @@ rules! {
     // Properties.
     violation NOT_ON_MAJORITY (ABD):
         "{node} was answered with tag number {n} for {key}, but only {n} disks hold that tag or a higher one.";
-    violation TWO_VALUES (ABD): "{node} and {node} hold different values of {key} with the same tag number {n}.";
-    violation FAILED_BUT_STORED: "{node} was told that its write of {key} failed, but {node} has stored it.";
-    violation TWO_PRIMARIES: "{node} and {node} both act as primary: split brain.";
+    violation TWO_VALUES [first, second, key, tag] (ABD):
+        "{node} and {node} hold different values of {key} with the same tag number {n}.";
+    violation FAILED_BUT_STORED [client, key, server]:
+        "{node} was told that its write of {key} failed, but {node} has stored it.";
+    violation TWO_PRIMARIES [first, second]: "{node} and {node} both act as primary: split brain.";
     violation REPLICA_SHRANK: "{node} replaced its value of {key} with an older one.";
-    violation INVENTED: "{node} knows of updates to {key} from {node} that {node} never made.";
-    violation ACKNOWLEDGED_IS_GONE: "{node} acts as primary, but lacks an update that was acknowledged to {node}.";
+    violation INVENTED [server, key, author, denier]:
+        "{node} knows of updates to {key} from {node} that {node} never made.";
+    violation ACKNOWLEDGED_IS_GONE [server, client]:
+        "{node} acts as primary, but lacks an update that was acknowledged to {node}.";
     // Flaws.
     routine SKIP_WRITE_BACK:
         "Because of its flaw, {node} skips the write-back. It should first store what it has read on a majority.";

@@ -10,10 +10,19 @@ pub struct Evidence {
     /// The events that a decision has counted, one for each server. A quorum is stated if its answers may belong to
     /// different requests, as the acknowledgements of a log do.
     pub quorums: &'static [Clue],
-    /// The rules that say where a deliberate flaw has acted.
-    pub flaws: &'static [u16],
+    /// The name of each deliberate flaw, with the rule that says where it has acted.
+    pub flaws: &'static [(&'static str, u16)],
     /// The rules whose answer is a no, and so counts towards no quorum.
     pub rejections: &'static [u16],
+    /// The [number](super::Ask::number) of the question why a server does not lead.
+    pub why_not_leader: Option<u8>,
+}
+
+impl Evidence {
+    /// Whether this rule says where a flaw has acted.
+    pub fn is_flaw(&self, rule: u16) -> bool {
+        self.flaws.iter().any(|(_, own)| *own == rule)
+    }
 }
 
 /// Describes the notes that belong to a later one.
@@ -39,16 +48,6 @@ pub enum Test {
 }
 
 impl Clue {
-    /// The first note of `rule` that passes the tests.
-    pub const fn first(of: u16, rule: u16, tests: &'static [Test]) -> Self {
-        Self { of, rule, tests, takes_first: true }
-    }
-
-    /// The last such note.
-    pub const fn last(of: u16, rule: u16, tests: &'static [Test]) -> Self {
-        Self { of, rule, tests, takes_first: false }
-    }
-
     /// Whether an earlier note belongs to a later one.
     pub fn links(&self, earlier: &Note, later: &Note) -> bool {
         let passes = |test: &Test| match *test {

@@ -36,20 +36,18 @@ fn starts(run: &dyn Run, fault: &Suspect) -> impl Iterator<Item = usize> {
 impl Case {
     /// Adds a scene for each of these that no sentence names yet.
     pub(super) fn name_causes(&self, outline: &mut Outline, scenario: &Scenario, causes: &[Suspect]) {
-        let flaws = Vec::from_iter(causes.iter().filter(|it| matches!(it.origin, Origin::Flaw(_))));
-        // A note does not say which flaw has acted.
-        let mut acted = self.flaw(&outline.scenes).filter(|_| flaws.len() == scenario.flaws.len());
         let mut scenes = Vec::new();
         for cause in causes.iter().filter(|it| !outline.names(&*self.run, it)) {
             let from_start = |sentences| Scene { sentences, ..Scene::at(Step(0)) };
             scenes.extend(match &cause.origin {
-                Origin::Flaw(_) if flaws.len() == 1 && acted.is_some() => acted.take(),
-                Origin::Flaw(name) => Some(from_start(vec![say!("The flaw {name} is switched on.", name)])),
+                Origin::Flaw(name) => self
+                    .flaw(name, &outline.scenes)
+                    .or_else(|| Some(from_start(vec![say!("The flaw {name} is switched on.", name)]))),
                 Origin::Clock(position) => Some(from_start(wrong_clock(scenario, *position))),
                 Origin::Entry(_) | Origin::Rule(_) => self.beginning(cause),
             });
         }
-        scenes.extend(acted.filter(|_| flaws.len() > 1));
+
         outline.add_before_conclusion(scenes);
     }
 

@@ -134,7 +134,7 @@ impl Case {
             rule(note).weight == Weight::Notable
                 && rule(note).mark != Some(Mark::Violation)
                 && !code::is_printed(&*self.run, note)
-                && !self.run.facts().evidence().flaws.contains(&note.rule)
+                && !self.run.facts().evidence().is_flaw(note.rule)
         });
         notes.max_by_key(|note| rule(note).mark.is_some()).map(|note| self.sentence(note))
     }

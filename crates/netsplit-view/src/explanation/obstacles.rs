@@ -231,18 +231,17 @@ impl Case {
         }
     }
 
-    /// Where a deliberate flaw has acted on the servers of these scenes. A flaw that acts all the time matters most
+    /// Where this deliberate flaw has acted on the servers of these scenes. A flaw that acts all the time matters most
     /// where it is drawn, and where a crash follows.
-    pub(super) fn flaw(&self, scenes: &[Scene]) -> Option<Scene> {
-        let flaws = self.run.facts().evidence().flaws;
+    pub(super) fn flaw(&self, name: &str, scenes: &[Scene]) -> Option<Scene> {
+        let (_, rule) = self.run.facts().evidence().flaws.iter().find(|(flaw, _)| *flaw == name)?;
         let servers = self.servers_in(scenes);
         let mut drawn = BTreeSet::from_iter(scenes.iter().flat_map(|scene| &scene.steps).copied());
         drawn.extend(scenes.iter().flat_map(Scene::all_messages).map(|index| self.tape.messages[index].sent));
         let last = scenes.last()?.at;
         let culprit = self.tape.event(last).node;
         let restarted = BTreeMap::from_iter(servers.iter().map(|it| (*it, self.run.status_at(*it, last))));
-        let notes =
-            self.tape.notes_in(self.tape.first()..=last).iter().filter(|(_, it)| flaws.contains(&it.rule));
+        let notes = self.tape.notes_in(self.tape.first()..=last).iter().filter(|(_, it)| it.rule == *rule);
         // One step may bend the rule for several entries, of which the violation names one.
         let violation = self.violation.as_ref();
         let is_violated = |value: &&u64| **value != 0 && violation.is_some_and(|it| it.args.contains(value));

@@ -21,7 +21,7 @@ use crate::kit::questions::{about_row, last_row};
 pub(super) use facts::Facts;
 
 /// Why is this server not the leader, or why is there no leader?
-const LEADS: u8 = 0;
+pub(super) const LEADS: u8 = 0;
 /// Which servers are missing for a majority?
 const QUORUM: u8 = 1;
 /// Why is an entry not committed?
