@@ -151,7 +151,7 @@ fn examined(seed: u64) -> Option<Result<bool, String>> {
     let (base, faults) = (without_faults(seed, dice), faults(dice));
     let document = with(base.clone(), &Vec::from_iter(&faults));
     let (record, run) = finished(&document);
-    let subject = usual_subject(&*run, &record.scenario, &Summary::of(&*run, &record))?;
+    let subject = usual_subject(&*run, &Summary::of(&*run, &record))?;
     let explanation = checked(&format!("causes {seed}"), &*run, &record.scenario, &subject);
     let Some(origins) = &explanation.causes else {
         assert!(explanation.remarks[0].contains("not checked"), "seed {seed}");
@@ -232,7 +232,7 @@ fn a_lab_is_replayed_with_the_requests_that_it_has_sent() {
 
 fn explained(document: &Value) -> Explanation {
     let (record, run) = finished(document);
-    let subject = usual_subject(&*run, &record.scenario, &Summary::of(&*run, &record)).unwrap();
+    let subject = usual_subject(&*run, &Summary::of(&*run, &record)).unwrap();
     checked("written", &*run, &record.scenario, &subject)
 }
 

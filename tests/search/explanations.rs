@@ -164,12 +164,7 @@ fn to_end(record: &netsplit_scenarios::document::run_record::RunRecord) -> Box<d
 pub(super) fn of_gallery(path: &str) -> Explanation {
     let record = gallery::find(path).unwrap().record().unwrap();
     let run = to_end(&record);
-    checked(
-        path,
-        &*run,
-        &record.scenario,
-        &usual_subject(&*run, &record.scenario, &Summary::of(&*run, &record)).unwrap(),
-    )
+    checked(path, &*run, &record.scenario, &usual_subject(&*run, &Summary::of(&*run, &record)).unwrap())
 }
 
 pub(super) fn assert_tells(explanation: &Explanation, parts: &[&str]) {
@@ -189,7 +184,7 @@ fn every_failing_run_of_the_gallery_is_explained_in_few_arrows() {
     let explained = one_in(2, gallery::gallery()).collect::<Vec<_>>().into_par_iter().filter_map(|item| {
         let record = item.record().unwrap();
         let run = record.scenario.extension.map.is_none().then(|| to_end(&record))?;
-        let subject = usual_subject(&*run, &record.scenario, &Summary::of(&*run, &record))?;
+        let subject = usual_subject(&*run, &Summary::of(&*run, &record))?;
         Some(checked(item.path, &*run, &record.scenario, &subject).story.messages.len())
     });
     let mut arrows: Vec<_> = explained.collect();
@@ -254,7 +249,7 @@ fn random_walls_and_crashes_in_the_labs_are_explained() {
         go_on(&mut *run, &mut random);
         let any = &run.history()[random.next_u64() as usize % run.history().len()];
         checked(&format!("request {seed}"), &*run, &record.scenario, &Subject::Request(any.invoked.step));
-        let subject = usual_subject(&*run, &record.scenario, &Summary::of(&*run, &record));
+        let subject = usual_subject(&*run, &Summary::of(&*run, &record));
         let Some(subject) = subject else { return false };
         let explanation = checked(&format!("lab {seed}"), &*run, &record.scenario, &subject);
         assert!(explanation.causes.is_some(), "lab {seed}: {:?}", explanation.remarks);
@@ -267,7 +262,7 @@ fn random_walls_and_crashes_in_the_labs_are_explained() {
 fn a_stale_read_has_the_election_the_write_and_the_missing_update() {
     let record = gallery::find("raft/stale-local-read").unwrap().record().unwrap();
     let mut run = to_end(&record);
-    let subject = usual_subject(&*run, &record.scenario, &Summary::of(&*run, &record)).unwrap();
+    let subject = usual_subject(&*run, &Summary::of(&*run, &record)).unwrap();
     let explanation = checked("stale", &*run, &record.scenario, &subject);
     let text = explanation.story.description();
     for part in ["3 of 5 votes", "3 of 5 servers", "The wall stops", "two leaders", "the read is stale"] {

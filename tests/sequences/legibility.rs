@@ -235,7 +235,7 @@ fn of_sequence((name, text): (String, String)) -> Vec<String> {
 fn of_explanation(item: &gallery::GalleryItem) -> Option<Vec<String>> {
     let record = item.record().unwrap();
     let run = record.scenario.extension.map.is_none().then(|| finished(&record))?;
-    let subject = usual_subject(&*run, &record.scenario, &Summary::of(&*run, &record))?;
+    let subject = usual_subject(&*run, &Summary::of(&*run, &record))?;
     let explanation = Explanation::of(&*run, &record.scenario, &subject, run.step()).unwrap();
     let sheet = |width| Sheet::of_explanation(&explanation, width, None);
     Some(report(item.path, |width| Diagram::of(&explanation.story, width), sheet))

@@ -133,7 +133,7 @@ impl Report<'_> {
     /// Explains the first red verdict, or else the longest outage. The lines of a sequence tell their own story.
     fn explanation(&self) -> Option<Result<Explanation, Unexplained>> {
         let scenario = &self.opened.record.scenario;
-        let subject = usual_subject(self.run, scenario, self.summary).filter(|_| self.lines.is_none())?;
+        let subject = usual_subject(self.run, self.summary).filter(|_| self.lines.is_none())?;
         Some(Explanation::of(self.run, scenario, &subject, self.run.step()))
     }
 

@@ -1,5 +1,6 @@
 //! A verdict on one aspect of a run. Everything that judges a run produces these.
 
+use netsplit_scenarios::subject::Subject;
 use netsplit_sim::history::Moment;
 
 /// One statement about a run.
@@ -19,6 +20,8 @@ pub struct Finding {
     pub moment: Option<Moment>,
     /// Whether the client history shows it.
     pub is_in_history: bool,
+    /// What an explanation of it would be about, if it has gone wrong.
+    pub subject: Option<Subject>,
 }
 
 /// Whether a finding is good or bad, worst first.
@@ -67,7 +70,16 @@ impl Status {
 impl Finding {
     pub(crate) fn new(name: &'static str, status: Status, title: &str, detail: &str) -> Self {
         let (title, detail) = (title.to_owned(), detail.trim_end_matches('.').to_owned());
-        Self { name, status, title, detail, explanation: Vec::new(), moment: None, is_in_history: false }
+        Self {
+            name,
+            status,
+            title,
+            detail,
+            explanation: Vec::new(),
+            moment: None,
+            is_in_history: false,
+            subject: None,
+        }
     }
 
     /// The sign, the title and the detail on one line.

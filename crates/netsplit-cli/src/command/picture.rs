@@ -187,7 +187,7 @@ fn why(arguments: &PictureArguments, opened: &mut Opened) -> Result<String> {
         "a service map has traces instead of an explanation; use --what stage or metrics"
     );
     let summary = Summary::of(&*run, &opened.record);
-    let Some(subject) = usual_subject(&*run, &opened.record.scenario, &summary) else {
+    let Some(subject) = usual_subject(&*run, &summary) else {
         bail!(
             "there is nothing to explain: up to {}, this run has no violation, lost write or outage",
             run.now()

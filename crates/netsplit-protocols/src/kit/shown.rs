@@ -75,7 +75,7 @@ pub(crate) fn briefly(entries: &[String]) -> String {
 
 /// The label of a message that carries this value.
 pub(crate) fn value_label(value: Value) -> MessageLabel {
-    MessageLabel::Carries(shown_value(value))
+    MessageLabel::Carries(shown_value(value), Some(value))
 }
 
 /// The label of a client's request to read.
@@ -88,7 +88,7 @@ pub(crate) fn operation_label(operation: &Operation) -> MessageLabel {
     if operation.is_read() {
         MessageLabel::Kind
     } else {
-        MessageLabel::Carries(operation_in_a_cell(operation))
+        MessageLabel::Carries(operation_in_a_cell(operation), Some(operation.value))
     }
 }
 

@@ -28,7 +28,7 @@ pub(super) fn of_message(name: &str, body: &Data, show: &Show) -> MessageLabel {
         return MessageLabel::Background;
     }
     match content(body, show) {
-        MessageLabel::Carries(text) if is_vague(name) => MessageLabel::Content(text),
+        MessageLabel::Carries(text, _) if is_vague(name) => MessageLabel::Content(text),
         label => label,
     }
 }
@@ -56,7 +56,7 @@ fn content(body: &Data, show: &Show) -> MessageLabel {
         show.carries.iter().map(String::as_str).chain(TELLING).find_map(|name| body.get(name)).or_else(only);
     let text = value.filter(|value| !value.value().is_map()).map(|value| value.to_string());
     text.filter(|text| text.chars().count() <= LONGEST && !EMPTY.contains(&text.as_str()))
-        .map_or(MessageLabel::Kind, MessageLabel::Carries)
+        .map_or(MessageLabel::Kind, |text| MessageLabel::Carries(text, None))
 }
 
 /// The first short field that has a value, of those that are `chosen` or else of all. A flag says less than a role does.

@@ -42,7 +42,7 @@ pub use netsplit_script::mistake::place_in;
 pub use netsplit_script::text::title_of;
 pub use netsplit_script::work;
 pub use server::Machine;
-pub use shown::{error_in, mistake_in};
+pub use shown::error_in;
 
 /// The source code for a parameter value. A classic is given only by its name and the constants that differ.
 pub fn text_of(code: &str) -> Cow<'_, str> {

@@ -4,7 +4,6 @@
 use std::rc::Rc;
 
 use netsplit_script::Data;
-use netsplit_script::mistake::place_in;
 use netsplit_script::show::Show;
 use netsplit_sim::describe::display::{Annotations, Presentation};
 use netsplit_sim::describe::node_names::in_text_of_run;
@@ -152,6 +151,7 @@ impl Describe for Scripted {
         let follows = role.is_some_and(|role| ScriptRole::named(role) == ScriptRole::Other);
         ServerFacts {
             progress,
+            error: up.filter(|machine| machine.stopped.is_some()).map(|machine| machine.why.to_string()),
             details: up.map(|machine| sequences::details(config, id, &machine.state)).unwrap_or_default(),
             marks: up.map(|machine| sequences::marks(config, &machine.state)).unwrap_or_default(),
             stage_badge: Some(badge),
@@ -218,12 +218,6 @@ impl Describe for Scripted {
         };
         MessageView { kind: netsplit_sim::protocol::Message::kind(message), title, fields: Vec::new() }
     }
-}
-
-/// The error that stopped a server, if any.
-pub fn mistake_in(view: &NodeView) -> Option<&str> {
-    let first = view.fields.first().filter(|field| field.name == MISTAKE)?;
-    place_in(&first.value).map(|_| first.value.as_str())
 }
 
 /// The first error in a handler or a property up to the cursor, with its line and column.

@@ -96,8 +96,8 @@ pub use script::place_in;
 
 /// The error that has stopped a server at the current moment, or else the first error of the run so far.
 pub fn stopped(run: &dyn Run) -> Option<String> {
-    let servers = (0..run.topology().servers).map(|index| run.node(NodeId::server(index)));
-    let of_server = servers.into_iter().find_map(|view| script::mistake_in(&view).map(str::to_owned));
+    let error = |server| run.state_facts().server(server, &run.node(server)).error;
+    let of_server = run.topology().servers().filter_map(error).find(|it| place_in(it).is_some());
     of_server.or_else(|| script::error_in(run))
 }
 

@@ -1,5 +1,6 @@
 //! What a protocol asks the stage to show besides its nodes and messages: names, a layout, arrows and a figure.
 
+use crate::history::Value;
 use crate::id::NodeId;
 use crate::time::SimTime;
 
@@ -28,8 +29,8 @@ pub enum MessageLabel {
     Background,
     /// Nothing: it only confirms that another message has arrived.
     Acknowledgement,
-    /// The value or the count that it carries.
-    Carries(String),
+    /// The value or the count that it carries, and that value if it is a single one that a client has written.
+    Carries(String, Option<Value>),
     /// Content that needs no introduction by its kind.
     Content(String),
     /// It grants what was asked.

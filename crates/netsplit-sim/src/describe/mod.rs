@@ -461,6 +461,10 @@ pub trait Describe: Protocol {
     fn side_facts(world: &World<Self>, members: &BTreeSet<NodeId>) -> SideFacts {
         conventions::side_facts(Self::side(world.config(), world.topology(), members))
     }
+    /// If a parameter is what keeps requests waiting at the moment, a sentence that names it.
+    fn reached_limit(_world: &World<Self>) -> Option<String> {
+        None
+    }
     /// The latest configuration, if orders can change it.
     fn membership(_world: &World<Self>) -> Option<membership::Membership> {
         None

@@ -27,6 +27,8 @@ pub struct ServerFacts {
     pub progress: Option<String>,
     /// If set, the stage shows these fields and lists beside it, in place of its first panel.
     pub beside: Option<Vec<String>>,
+    /// The error in its script that has stopped it, with its line and column.
+    pub error: Option<String>,
     /// Whether its role is a sign of trouble.
     pub is_in_trouble: bool,
     /// The log entries of the view that are not writes, by index.

@@ -9,6 +9,7 @@ use crate::describe::membership::Membership;
 use crate::describe::sequence_facts::ScriptState;
 use crate::describe::state_facts::{ServerFacts, SideFacts};
 use crate::describe::{Describe, NodeView};
+use crate::encode::{Digest, Encode, Encoder};
 use crate::id::{Link, MessageId, NodeId, OrderName};
 use crate::intervention::Intervention;
 use crate::order::GivenOrder;
@@ -75,6 +76,16 @@ impl<P: Describe, O: Properties<P>> StateFactsRun for Execution<P, O> {
 
     fn is_lie(&self, id: MessageId) -> bool {
         P::is_lie(self.world(), id)
+    }
+
+    fn content(&self, id: MessageId) -> Option<Digest> {
+        let mut out = Encoder::default();
+        self.world().message(id)?.encode(&mut out);
+        Some(out.finish())
+    }
+
+    fn reached_limit(&self) -> Option<String> {
+        P::reached_limit(self.world())
     }
 }
 

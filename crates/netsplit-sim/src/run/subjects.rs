@@ -8,6 +8,7 @@ use crate::describe::display::{Annotations, MessageLabel, Plot, Presentation};
 use crate::describe::membership::Membership;
 use crate::describe::sequence_facts::ScriptState;
 use crate::describe::state_facts::{ServerFacts, SideFacts};
+use crate::encode::Digest;
 use crate::id::{Link, MessageId, NodeId, OrderName};
 use crate::intervention::Intervention;
 use crate::order::GivenOrder;
@@ -50,6 +51,10 @@ pub trait StateFactsRun {
     fn last_entry_in(&self, id: MessageId) -> Option<u64>;
     /// Whether an in-flight message is one that a Byzantine sender has made up or altered.
     fn is_lie(&self, id: MessageId) -> bool;
+    /// The digest of all that an in-flight message carries, to compare it with another.
+    fn content(&self, id: MessageId) -> Option<Digest>;
+    /// See [`Describe::reached_limit`](crate::describe::Describe::reached_limit).
+    fn reached_limit(&self) -> Option<String>;
 }
 
 /// How a run's properties are checked.

@@ -137,7 +137,7 @@ impl Shown {
             None => role.to_owned(),
         };
         let colour = facts.epoch.filter(|_| has_authority).and_then(logs::colour);
-        let cell = Cell { label, subscript: None, colour, is_open: is_candidate };
+        let cell = Cell { label, colour, is_open: is_candidate, ..Cell::default() };
         Some(Change::Shows(if is_candidate { Aspect::Candidacy } else { Aspect::Role }, vec![cell]))
     }
 
@@ -239,7 +239,8 @@ fn entry_cell(run: &dyn Run, entry: &LogCell, facts: &ServerFacts) -> Cell {
         None => entry.label.clone(),
     };
     let subscript = Some(entry.epoch).filter(|epoch| *epoch > 0 && !is_typed);
-    Cell { label, subscript, colour: logs::colour(entry.epoch), is_open: !entry.settled }
+    let is_write = operation_at(facts, entry.index).is_some_and(|operation| !operation.is_read());
+    Cell { label, subscript, colour: logs::colour(entry.epoch), is_open: !entry.settled, is_write }
 }
 
 /// The box of a replica that takes a read. Its own value counts, although no message carries it.

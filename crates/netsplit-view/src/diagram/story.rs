@@ -171,6 +171,8 @@ pub struct Cell {
     pub colour: Option<&'static str>,
     /// Whether it may still be undone.
     pub is_open: bool,
+    /// Whether it is a log entry that writes.
+    pub is_write: bool,
 }
 
 /// How a request ends.

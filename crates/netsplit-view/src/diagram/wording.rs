@@ -35,7 +35,7 @@ pub(crate) fn fault(what: &Intervention) -> Option<(NodeId, Status, &'static str
 pub(crate) fn label(run: &dyn Run, sent: &Sent) -> String {
     let name = name(run, sent.kind);
     let content = match (run.display().message_content(sent.id), run.display().message_label(sent.id)) {
-        (Some(content), _) | (None, MessageLabel::Carries(content)) => content,
+        (Some(content), _) | (None, MessageLabel::Carries(content, _)) => content,
         (None, MessageLabel::No) if sent.id.link.to.is_client() => return say!("refused").to_owned(),
         (None, MessageLabel::Content(content)) => return content,
         (None, MessageLabel::Yes) => "✓".to_owned(),

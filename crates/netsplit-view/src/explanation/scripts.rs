@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_sim::describe::Violation;
+use netsplit_sim::encode::Digest;
 use netsplit_sim::id::{MessageId, NodeId, Step};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Stopped;
@@ -164,10 +165,10 @@ impl Case {
     }
 
     /// All that a message carries, to compare it with another.
-    async fn content(&mut self, index: MessageIndex) -> Result<Option<String>, Stopped> {
+    pub(super) async fn content(&mut self, index: MessageIndex) -> Result<Option<Digest>, Stopped> {
         let flight = self.tape.messages[index];
         self.go(flight.sent).await?;
-        Ok(self.run.message(MessageId { copy: 0, ..flight.id }).map(|message| message.title))
+        Ok(self.run.state_facts().content(MessageId { copy: 0, ..flight.id }))
     }
 
     /// In the chain of messages that leads to a step: the first of the kind that the step handles, after the message

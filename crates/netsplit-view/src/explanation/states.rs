@@ -9,7 +9,6 @@ use netsplit_sim::history::OpRow;
 use netsplit_sim::id::{MessageId, NodeId, Step};
 use netsplit_sim::run::{Status, Stopped};
 use netsplit_sim::time::SimTime;
-use netsplit_words::say;
 
 use super::case::Case;
 use super::tape::MessageIndex;
@@ -56,10 +55,7 @@ impl Lane {
     /// Reduces a log to its last write, since a request concerns no other entry. Returns whether the box says anything.
     fn keeps_only_news(&mut self, change: &mut Change) -> bool {
         let Change::Shows(Aspect::Log, cells) = change else { return true };
-        let is_write = |cell: &&Cell| {
-            !cell.label.starts_with('#') && ![say!("no-op"), say!("read")].contains(&&*cell.label)
-        };
-        *cells = Vec::from_iter(cells.iter().rfind(is_write).or(cells.last()).cloned());
+        *cells = Vec::from_iter(cells.iter().rfind(|cell| cell.is_write).or(cells.last()).cloned());
         let is_new = match self.last_write.as_ref().zip(cells.first()) {
             // An entry may lose its epoch once it is final, which is no news.
             Some((old, new)) => {

@@ -1,34 +1,22 @@
 //! What there is to explain about a verdict, and about a whole run.
 
-use netsplit_scenarios::document::Scenario;
-use netsplit_scenarios::registry::judge;
 use netsplit_scenarios::subject::Subject;
 use netsplit_sim::availability::{Availability, Outage};
 use netsplit_sim::history::OpRow;
 use netsplit_sim::run::Run;
 use netsplit_sim::telemetry::Group;
 
-use crate::finding::{Finding, Status};
+use crate::finding::Finding;
 use crate::summary::Summary;
 
-/// The subject of a red verdict. A service map has its traces instead, and a sequence its own diagram.
-pub fn subject_of(run: &dyn Run, scenario: &Scenario, verdict: &Finding) -> Option<Subject> {
-    if verdict.status != Status::Failed || run.map().is_some() {
-        return None;
-    }
-    if run.about().properties.iter().any(|property| property.name == verdict.name) {
-        return Some(Subject::Property(verdict.name.to_owned()));
-    }
-    Some(match judge::shown_claim(scenario).filter(|claim| claim.name() == verdict.name) {
-        Some(claim) => Subject::Inconsistency(claim),
-        None if verdict.name == "lost-writes" => Subject::LostWrite,
-        None => Subject::Outage,
-    })
+/// The subject of a verdict. A service map has its traces instead.
+pub fn subject_of(run: &dyn Run, verdict: &Finding) -> Option<Subject> {
+    verdict.subject.clone().filter(|_| run.map().is_none())
 }
 
 /// That of the first red verdict, or else the longest outage.
-pub fn usual_subject(run: &dyn Run, scenario: &Scenario, summary: &Summary) -> Option<Subject> {
-    let red = summary.answers().find_map(|answer| subject_of(run, scenario, &answer.verdict));
+pub fn usual_subject(run: &dyn Run, summary: &Summary) -> Option<Subject> {
+    let red = summary.answers().find_map(|answer| subject_of(run, &answer.verdict));
     let has_outage = || run.map().is_none() && Availability::of(run).longest().is_some();
     red.or_else(|| has_outage().then_some(Subject::Outage))
 }

@@ -4,6 +4,7 @@ use netsplit_checkers::evidence::{Doubt, Evidence, Judgement};
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::measure::{Measurements, Period, Selection};
 use netsplit_scenarios::registry::judge;
+use netsplit_scenarios::subject::Subject;
 use netsplit_sim::availability::{Availability, Outage, Service, StreamReport};
 use netsplit_sim::fault;
 use netsplit_sim::id::NodeId;
@@ -46,6 +47,8 @@ pub(super) fn answer(run: &dyn Run, scenario: &Scenario) -> (Requests, Option<An
         verdict.explanation.push(requests.text() + ".");
     }
     point_to_longest(&mut verdict, run, all);
+    let was_unavailable = verdict.status == Status::Degraded && all.longest().is_some();
+    verdict.subject = (verdict.status == Status::Failed || was_unavailable).then_some(Subject::Outage);
     if requests.timed_out > 0 {
         verdict
             .explanation

@@ -7,6 +7,7 @@ use netsplit_scenarios::edit::code;
 use netsplit_scenarios::faults::types::{fault_types, labels};
 use netsplit_scenarios::registry::judge;
 use netsplit_scenarios::registry::tolerance::Tolerance;
+use netsplit_scenarios::subject::Subject;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
@@ -45,6 +46,7 @@ fn history(run: &dyn Run, record: &RunRecord, check: Option<HistoryCheck<'_>>) -
         return Some(Finding::new(what.name(), Status::NotChecked, &format::capital(words::noun(what)), ""));
     };
     let mut finding = consistency::verdict(run, check);
+    finding.subject = (finding.status == Status::Failed).then_some(Subject::Inconsistency(check.what));
     if finding.status == Status::Failed && !is_promised(run, record, check.what) {
         say!("Not consistent (never promised)").clone_into(&mut finding.title);
         finding.explanation.push(say!(

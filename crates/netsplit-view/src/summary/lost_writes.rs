@@ -6,6 +6,7 @@ use netsplit_checkers::history::{History, Operation, Row};
 use netsplit_checkers::lost::{self, WriteFate};
 use netsplit_scenarios::assessment::{Coverage, Doubt, Writes};
 use netsplit_scenarios::registry::judge;
+use netsplit_scenarios::subject::Subject;
 use netsplit_sim::describe::Replicas;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
@@ -36,7 +37,12 @@ pub(super) fn finding(run: &dyn Run, replicas: &Replicas) -> Option<Finding> {
         count = lost.len()
     );
     let finding = Finding::new("lost-writes", Status::Failed, &title, &sentences.next()?);
-    Some(Finding { explanation: sentences.collect(), is_in_history: true, ..finding })
+    Some(Finding {
+        explanation: sentences.collect(),
+        is_in_history: true,
+        subject: Some(Subject::LostWrite),
+        ..finding
+    })
 }
 
 /// Describes a loss from the one or two operations that it names, since converting the whole history takes too long.

@@ -2,6 +2,7 @@
 
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::registry::blind_spots::check_status;
+use netsplit_scenarios::subject::Subject;
 use netsplit_sim::describe::Property;
 use netsplit_sim::property::CheckStatus;
 use netsplit_sim::run::Run;
@@ -35,7 +36,12 @@ fn violated(run: &dyn Run, index: u16, property: &Property) -> Option<Finding> {
     let note = run.about().sentence(&violation.note);
     let title = say!("“{title}” violated at {at}", title = property.title, at = moment.time);
     let how = explanation(property.title, &note).unwrap_or_default();
-    Some(Finding { moment: Some(*moment), ..Finding::new(property.name, Status::Failed, &title, how) })
+    let subject = Some(Subject::Property(property.name.to_owned()));
+    Some(Finding {
+        moment: Some(*moment),
+        subject,
+        ..Finding::new(property.name, Status::Failed, &title, how)
+    })
 }
 
 fn unviolated(status: CheckStatus, property: &Property) -> Option<Finding> {

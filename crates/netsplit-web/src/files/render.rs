@@ -122,7 +122,7 @@ fn diagram(draft: &Draft, room: Option<StageSize>, colours: Colours) -> Image {
 fn why(model: &Model, colours: Colours) -> Image {
     let (run, record) = (model.session().run(), model.session().record());
     let open = model.ui().explaining.as_ref().map(|it| (it.subject.clone(), it.end));
-    let usual = || Some((usual_subject(run, &record.scenario, &Summary::of(run, record))?, run.step()));
+    let usual = || Some((usual_subject(run, &Summary::of(run, record))?, run.step()));
     match open.or_else(usual).map_or(Err(Unexplained::Nothing), |(subject, end)| {
         Explanation::of(run, &record.scenario, &subject, end)
     }) {

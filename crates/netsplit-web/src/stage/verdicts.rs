@@ -36,7 +36,7 @@ pub fn verdicts(summary: &Summary, app: &AppHandle, side: Side) -> Html {
 
 fn explanation_of(model: &Model, side: Side, verdict: &Finding) -> Option<Subject> {
     let session = model.sides().side(side);
-    subject_of(session.run(), session.scenario(), verdict).filter(|_| model.can_explain())
+    subject_of(session.run(), verdict).filter(|_| model.can_explain())
 }
 
 /// What a verdict rests on, outside a popover.

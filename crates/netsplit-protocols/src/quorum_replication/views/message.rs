@@ -47,7 +47,11 @@ pub(in crate::quorum_replication) fn timestamp(message: &Message) -> Option<Loca
 
 /// What the stage draws on a message.
 pub(in crate::quorum_replication) fn label(message: &Message) -> MessageLabel {
-    let of_object = |object| MessageLabel::Carries(shown_object(object));
+    let of_object = |object: &Object| {
+        let value =
+            if let [only] = object.versions() { Some(Value::Number(only.value.number)) } else { None };
+        MessageLabel::Carries(shown_object(object), value)
+    };
     match message {
         Message::Write(write) | Message::BlockingRepair(write) | Message::Relay { write, .. } => {
             of_object(&write.object)

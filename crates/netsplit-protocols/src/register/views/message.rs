@@ -105,7 +105,8 @@ pub(in crate::register) fn content(message: &Message) -> Option<String> {
 pub(in crate::register) fn label(message: &Message) -> MessageLabel {
     match message {
         Message::QueryReply(_, state) | Message::Store(_, _, state) | Message::Replicate(_, state) => {
-            MessageLabel::Carries(shown_reading(state))
+            let value = if let Reading::One(value) = state.reading() { Some(value) } else { None };
+            MessageLabel::Carries(shown_reading(state), value)
         }
         Message::ClientRequest(request) if request.operation.is_read() => read_label(),
         Message::Forward(request) | Message::ClientRequest(request) => operation_label(&request.operation),

@@ -124,9 +124,11 @@ impl Face {
             return Self { ink, ..Self::default() };
         }
         let shape = if ink == Ink::Lie { Shape::Round } else { shape(run, label, room) };
-        let mut kinds =
-            run.about().messages.iter().filter(|kind| (kind.letter, kind.tone) == (dot.letter, dot.tone));
-        let kind = kinds.next().filter(|_| kinds.next().is_none() && shape == Shape::Round);
+        let kind = run
+            .about()
+            .messages
+            .get(usize::from(dot.kind))
+            .filter(|_| shape == Shape::Round && ink != Ink::Lie);
         Self { word: word(kind.map(|kind| kind.short), label, room), shape, ink }
     }
 
@@ -148,8 +150,8 @@ fn shape(run: &dyn Run, label: &MessageLabel, room: Room) -> Shape {
         MessageLabel::Background => Shape::Speck,
         MessageLabel::Acknowledgement => Shape::Ring,
         // The number in a script's message means nothing without the name of the message.
-        MessageLabel::Carries(_) if room == Room::Letter || is_script(run) => Shape::Round,
-        MessageLabel::Carries(value) if value.chars().count() <= TILE && !run.facts().has_phases() => {
+        MessageLabel::Carries(..) if room == Room::Letter || is_script(run) => Shape::Round,
+        MessageLabel::Carries(value, _) if value.chars().count() <= TILE && !run.facts().has_phases() => {
             Shape::Tile
         }
         _ => Shape::Round,
@@ -205,9 +207,9 @@ fn word(kind: Option<&str>, label: &MessageLabel, room: Room) -> Option<String> 
         _ if room == Room::Letter => None,
         (MessageLabel::Background | MessageLabel::Acknowledgement, _) => None,
         (MessageLabel::Kind, kind) => kind.map(str::to_owned),
-        (MessageLabel::Carries(value), Some(kind)) => Some(format!("{kind} {value}")),
+        (MessageLabel::Carries(value, _), Some(kind)) => Some(format!("{kind} {value}")),
         (MessageLabel::Content(value), Some(_)) => Some(value.clone()),
-        (MessageLabel::Carries(value) | MessageLabel::Content(value), None) => {
+        (MessageLabel::Carries(value, _) | MessageLabel::Content(value), None) => {
             (value.chars().count() <= BRIEF).then(|| value.clone())
         }
         (MessageLabel::Yes, kind) => Some(["✓ ", kind.unwrap_or(say!("yes"))].concat()),
@@ -224,9 +226,11 @@ pub fn arrange(run: &dyn Run, scene: &Scene, dots: &mut [Dot]) -> Vec<Face> {
         // Finding a message takes time in proportion to their number.
         let label = if is_crowded { MessageLabel::Kind } else { run.display().message_label(dot.id) };
         let mut face = Face::of(dot, run, &label, room);
-        if let (Shape::Tile, MessageLabel::Carries(value)) = (face.shape, &label) {
-            face.ink =
-                colours.tone(value).or_else(|| tone_of_entry(run, dot.id)).map_or(face.ink, Ink::Value);
+        if let (Shape::Tile, MessageLabel::Carries(_, value)) = (face.shape, &label) {
+            face.ink = value
+                .and_then(|it| colours.tone(it))
+                .or_else(|| tone_of_entry(run, dot.id))
+                .map_or(face.ink, Ink::Value);
         }
         if face.word.is_some() {
             keep_off_nodes(dot, face.reach(sizes.dot), scene, sizes);

@@ -27,6 +27,8 @@ pub struct Dot {
     pub heading: f64,
     /// Colour role.
     pub tone: Tone,
+    /// The message's position in [`About::messages`](netsplit_sim::describe::About::messages).
+    pub kind: u8,
     /// The letter of the message's kind, or `!` for a lie.
     pub letter: char,
     /// The opacity, which goes from 1 to 0 as a lost message fades out.
@@ -297,13 +299,14 @@ impl FlightPath {
 }
 
 pub(super) fn blank(run: &dyn Run, id: MessageId, kind: u8, way: &FlightPath, along: f64) -> Dot {
-    let kind = run.about().messages.get(usize::from(kind));
+    let about = run.about().messages.get(usize::from(kind));
     Dot {
         id,
+        kind,
         at: way.at(along),
         heading: way.heading,
-        tone: kind.map_or(Tone::Plain, |kind| kind.tone),
-        letter: if run.state_facts().is_lie(id) { '!' } else { kind.map_or('?', |kind| kind.letter) },
+        tone: about.map_or(Tone::Plain, |kind| kind.tone),
+        letter: if run.state_facts().is_lie(id) { '!' } else { about.map_or('?', |kind| kind.letter) },
         fade: 1.0,
         look: if id.copy == 0 { DotLook::Plain } else { DotLook::Duplicate },
         count: 1,

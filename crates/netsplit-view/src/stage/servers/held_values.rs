@@ -1,6 +1,6 @@
 //! Colours the replicas of a single key by the value that they hold. The value is also written in each.
 
-use netsplit_sim::describe::{Tone, shown_value};
+use netsplit_sim::describe::Tone;
 use netsplit_sim::history::{Function, Moment, OpRow, Operation, Outcome, Value};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::Intervention;
@@ -88,9 +88,9 @@ impl ValueColours {
         if is_coloured { Self::of_run(run) } else { Self(Vec::new()) }
     }
 
-    /// The colour of the latest value that a message would carry as this label.
-    pub(in crate::stage) fn tone(&self, label: &str) -> Option<Tone> {
-        let latest = self.0.iter().rev().take(LOOKED_AT).find(|(value, _)| shown_value(*value) == label);
+    /// The colour of a value that is among the latest.
+    pub(in crate::stage) fn tone(&self, value: Value) -> Option<Tone> {
+        let latest = self.0.iter().rev().take(LOOKED_AT).find(|(written, _)| *written == value);
         latest.map(|(_, colour)| TONES[*colour])
     }
 

@@ -77,8 +77,7 @@ fn Open(props: &DetailsProps) -> Html {
 /// What the verdict rests on, if it is about this subject, and the further questions.
 fn details(props: &DetailsProps, model: &Model, subject: &Subject) -> Html {
     let (session, side) = (model.session(), model.sides().in_hand());
-    let is_about_subject =
-        |verdict| subject_of(session.run(), session.scenario(), verdict).as_ref() == Some(subject);
+    let is_about_subject = |verdict| subject_of(session.run(), verdict).as_ref() == Some(subject);
     let summary = model.summary(side);
     let answer =
         summary.as_ref().and_then(|it| it.answers().find(|answer| is_about_subject(&answer.verdict)));
