@@ -6,7 +6,7 @@
 //!
 //! A schedule of steps first loses the steps that it does not need, and then becomes a timed run with faults.
 
-use netsplit_scenarios::causes::chunks;
+use netsplit_scenarios::causes::{Reduction, chunks};
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::registry::tolerance::FaultType;
 use netsplit_sim::time::SimTime;
@@ -31,11 +31,8 @@ const SHORTEST_RUN: u64 = 50;
 pub struct Shrink {
     search: Search,
     best: Finding,
-    /// The simplifications of `best`, and the index of the one to try next.
-    edits: Vec<Simplification>,
-    next: usize,
-    /// Whether this pass over the edits has accepted any.
-    has_improved: bool,
+    /// The simplifications of `best`.
+    edits: Reduction<Simplification>,
     /// The steps that variations have taken so far.
     varied: u64,
     candidate: Option<Trial>,
@@ -50,8 +47,8 @@ impl Search {
 
 impl Shrink {
     fn new(search: Search, best: Finding) -> Self {
-        let edits = Simplification::all(&best, &search);
-        Self { search, best, edits, next: 0, has_improved: false, varied: 0, candidate: None }
+        let edits = Reduction::new(Simplification::all(&best, &search));
+        Self { search, best, edits, varied: 0, candidate: None }
     }
 
     /// The simplest failing run so far.
@@ -66,19 +63,20 @@ impl Shrink {
             self.candidate = Some(trial);
             return false;
         };
-        let is_variation = self.next >= self.edits.len();
+        let is_variation = self.edits.is_done();
         let is_better =
             |it: &Finding| it.goal == self.best.goal && (!is_variation || it.faults() < self.best.faults());
         match outcome.finding.filter(is_better) {
             Some(finding) => {
-                // After an edit, the one that now has its index is a new one.
                 let has_got_times = finding.schedule.is_empty() && !self.best.schedule.is_empty();
-                self.next = if is_variation || has_got_times { 0 } else { self.next };
-                (self.edits, self.best, self.has_improved) =
-                    (Simplification::all(&finding, &self.search), finding, true);
+                if is_variation || has_got_times {
+                    self.edits.rewind();
+                }
+                self.edits.accept(Simplification::all(&finding, &self.search));
+                self.best = finding;
             }
             None if is_variation => {}
-            None => self.next += 1,
+            None => self.edits.reject(),
         }
         self.varied += if is_variation { trial.steps() } else { 0 };
         false
@@ -92,17 +90,15 @@ impl Shrink {
 
     /// Returns whether there was anything left to try.
     fn start_candidate(&mut self) -> bool {
-        let ends_pass = matches!(self.edits.get(self.next), None | Some(Simplification::Pace(_)));
-        if ends_pass && std::mem::take(&mut self.has_improved) {
-            self.next = 0;
-        }
         let Finding { run, goal, .. } = &self.best;
-        if let Some(edit) = self.edits.get(self.next) {
+        if let Some(edit) = self.edits.candidate(|edit| matches!(edit, Simplification::Pace(_))) {
             let judge = self.search.judge(goal, true);
             // An edit may make the scenario invalid, as when a quorum exceeds the remaining servers.
             let (record, scheduler) = edit.applied_to(&self.best, &self.search);
             self.candidate = Trial::new(*run, record, judge, scheduler, false).ok();
-            self.next += usize::from(self.candidate.is_none());
+            if self.candidate.is_none() {
+                self.edits.reject();
+            }
             return true;
         }
         // The first run of a search has no tactics.

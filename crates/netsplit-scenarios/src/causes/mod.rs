@@ -5,18 +5,19 @@
 //! | what "the same failure" means in another run | `failure` |
 //! | what can be removed | `suspects` |
 //! | the run with some of those, and the recorded requests | `replays` |
+//! | the order in which they are removed | `reduction` |
 
 mod failure;
+mod reduction;
 mod replays;
 mod suspects;
-
-use std::ops::Range;
 
 use netsplit_sim::run::Run;
 
 use crate::document::Scenario;
 use crate::document::run_record::RunRecord;
 pub use failure::{Failure, Request, served_after};
+pub use reduction::{Reduction, chunks};
 use replays::Replays;
 pub use suspects::{Origin, Suspect, suspects};
 
@@ -72,20 +73,20 @@ pub async fn diagnose(
     if replays.fails_with(&preferred).await? {
         kept = preferred;
     }
-    // A fault may be needed only to undo another, so a removal is a reason to try the others again.
-    let mut before = usize::MAX;
-    while kept.len() < std::mem::replace(&mut before, kept.len()) {
-        // Preferred faults that do not suffice may merely have been in the way, so they are questioned first.
-        for preference in [true, false] {
-            let group =
-                Vec::from_iter(kept.iter().copied().filter(|it| is_preferred(&all[*it]) == preference));
-            for chunk in chunks(group.len()) {
-                let rest =
-                    Vec::from_iter(kept.iter().copied().filter(|it| !group[chunk.clone()].contains(it)));
-                if replays.fails_with(&rest).await? {
-                    kept = rest;
-                }
-            }
+    // Preferred faults that do not suffice may merely have been in the way, so they are questioned first.
+    let removals = |kept: &[usize]| {
+        let (first, later): (Vec<usize>, Vec<_>) = kept.iter().partition(|it| is_preferred(&all[**it]));
+        let of_group = |group: Vec<usize>| chunks(group.len()).map(move |chunk| group[chunk].to_vec());
+        Vec::from_iter(of_group(first).chain(of_group(later)))
+    };
+    let mut reduction = Reduction::new(removals(&kept));
+    while let Some(removed) = reduction.candidate(|_| false) {
+        let rest = Vec::from_iter(kept.iter().copied().filter(|it| !removed.contains(it)));
+        if replays.fails_with(&rest).await? {
+            kept = rest;
+            reduction.accept(removals(&kept));
+        } else {
+            reduction.reject();
         }
     }
     let (first, later): (Vec<_>, Vec<_>) = kept.iter().rev().partition(|it| is_preferred(&all[**it]));
@@ -99,13 +100,4 @@ pub async fn diagnose(
         (0..).zip(&all).filter(|(it, _)| kept.contains(it) == are_kept).map(|(_, it)| it.clone()).collect()
     };
     Ok(Diagnosis { causes: those(true), harmless: those(false), without, is_overdetermined, settings })
-}
-
-/// The ranges that delta debugging (Zeller and Hildebrandt 2002) removes from this many items: all, each half and so on,
-/// later ones first.
-pub fn chunks(count: usize) -> impl Iterator<Item = Range<usize>> {
-    let sizes = std::iter::successors(Some(count), |size| (*size > 1).then(|| size.div_ceil(2)));
-    sizes
-        .filter(|size| *size > 0)
-        .flat_map(move |size| (1..=count).rev().step_by(size).map(move |end| end.saturating_sub(size)..end))
 }

@@ -8,7 +8,7 @@ use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_sim::workload::Workload;
 
 use super::failure::{Failure, wanted};
-use super::suspects::{Origin, Suspect};
+use super::suspects::{Origin, Suspect, is_removable};
 use super::{Counterfactual, Unchecked};
 use crate::document::Scenario;
 use crate::document::run_record::RunRecord;
@@ -124,7 +124,8 @@ impl<'a> Replays<'a> {
         scenario.extension.faults.retain(|_| rules.next().map(Origin::Rule).is_some_and(has));
         let own = (0..).zip(self.original.fault_schedule()).filter(|(entry, it)| {
             self.original.rule_of(*entry).is_none()
-                && (!it.what.is_fault() || kept().any(|fault| fault.entries.contains(entry)))
+                && (!is_removable(self.original, &it.what)
+                    || kept().any(|fault| fault.entries.contains(entry)))
         });
         RunRecord { scenario, script: own.map(|(_, it)| it.clone().into()).collect(), expect: Vec::new() }
     }

@@ -64,26 +64,31 @@ pub fn suspects(run: &dyn Run, scenario: &Scenario, by: Step) -> Vec<Suspect> {
     all
 }
 
-/// The faults of the entries at these positions. A wall that moves stays one fault.
+/// Whether a replay may leave an entry out. The timers of a sequence stand still, and its lines fire them as commands.
+pub(super) fn is_removable(run: &dyn Run, what: &Intervention) -> bool {
+    what.is_fault() && !(run.extension().sequence.is_some() && matches!(what, Intervention::FireTimer(..)))
+}
+
+/// The faults of the entries at these positions. A wall that moves stays one fault, and so does a message that is held
+/// back and delivered later.
 fn own_faults(run: &dyn Run, own: &[usize]) -> Vec<Suspect> {
     let what = |entry: usize| &run.fault_schedule()[entry].what;
     let script = Vec::from_iter(own.iter().map(|entry| Entry::from(run.fault_schedule()[*entry].clone())));
     let mut faults: Vec<Suspect> = Vec::new();
-    for numbers in whole_faults(&script).into_iter().filter(|it| script[it[0]].what.is_fault()) {
+    for numbers in whole_faults(&script).into_iter().filter(|it| is_removable(run, &script[it[0]].what)) {
         let entries = Vec::from_iter(numbers.iter().map(|number| own[*number]));
-        let is_moved_wall = |earlier: &&mut Suspect| {
-            let (Intervention::SetWall(one, _), Intervention::SetWall(other, _)) =
-                (what(earlier.entries[0]), what(entries[0]))
-            else {
-                return false;
-            };
-            let mut before = earlier.entries.iter().filter(|entry| **entry < entries[0]);
-            one == other && before.all(|entry| what(*entry).starts_fault())
+        let is_continued = |earlier: &&mut Suspect| match (what(earlier.entries[0]), what(entries[0])) {
+            (Intervention::SetWall(one, _), Intervention::SetWall(other, _)) => {
+                let mut before = earlier.entries.iter().filter(|entry| **entry < entries[0]);
+                one == other && before.all(|entry| what(*entry).starts_fault())
+            }
+            (Intervention::Retime(one, _), Intervention::Retime(other, _)) => one == other,
+            _ => false,
         };
-        match faults.iter_mut().find(is_moved_wall) {
-            Some(wall) => {
-                let place = wall.entries.partition_point(|entry| *entry < entries[0]);
-                wall.entries.splice(place..place, entries);
+        match faults.iter_mut().find(is_continued) {
+            Some(fault) => {
+                let place = fault.entries.partition_point(|entry| *entry < entries[0]);
+                fault.entries.splice(place..place, entries);
             }
             None => faults.push(Suspect { origin: Origin::Entry(numbers[0]), entries }),
         }

@@ -172,8 +172,8 @@ impl Explanation {
         let mut case = Case::open(run, end, Rc::clone(&progress)).await?;
         let run = case.run.fork();
         let mut outline = case.outline(subject).await?;
-        // The entries of a sequence are its lines, and no faults that could be left out.
-        let Some(failure) = case.failure.take().filter(|_| scenario.extension.sequence.is_none()) else {
+
+        let Some(failure) = case.failure.take() else {
             if matches!(subject, Subject::State(_)) {
                 case.name_causes(&mut outline, scenario, &latest(suspects(&*run, scenario, end)));
             }
