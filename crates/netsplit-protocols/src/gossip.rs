@@ -3,9 +3,11 @@
 //! counter).
 
 use netsplit_sim::describe::Paper;
-use netsplit_sim::describe::evidence::{Clue, Evidence, Test};
+use netsplit_sim::describe::evidence::Evidence;
 
+use crate::gossip as rules;
 use crate::kit::prelude::*;
+use crate::kit::tables::clues;
 
 /// The protocol.
 #[derive(Clone, Copy, Debug)]
@@ -146,19 +148,22 @@ impl Peer {
 
 rules_with_clients! {
     notable TELL ("§1.4"): "{node} sends {node} its news: {key} is {value}.";
-    notable LEARN ("§1.4"): "{node} learns from {node} that {key} is {value}, and will pass it on.";
+    notable LEARN [server, sender, key, value] ("§1.4"):
+        "{node} learns from {node} that {key} is {value}, and will pass it on.";
     routine KNOW ("§1.4"): "{node} tells {node} that it already knew that {key} is {value}.";
     notable STOP ("§1.4"): "{node} stops spreading its news about {key}: {node} already knew it.";
-    violation OLDER_WON: "{node} replaced its value of {key} with an older one.";
+    violation OLDER_WON [server, key]: "{node} replaced its value of {key} with an older one.";
     routine ADOPT_OLDER: "Because of its flaw, {node} adopts the value from {node}. It should keep its own, which is newer.";
 }
 
 /// What proves a violation: the news that the server had before, and where its flaw has acted.
 const EVIDENCE: Evidence = Evidence {
-    conflicts: &[Clue::last(OLDER_WON, LEARN, &[Test::Same(0, 0), Test::Same(2, 1)])],
+    conflicts: clues! { OLDER_WON: last LEARN, server == server, key == key; },
     quorums: &[],
-    flaws: &[ADOPT_OLDER],
+    flaws: &[("believe-anything", ADOPT_OLDER)],
     rejections: &[],
+    lies: &[],
+    why_not_leader: None,
 };
 
 roles! {

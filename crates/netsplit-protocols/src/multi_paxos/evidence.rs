@@ -28,5 +28,6 @@ pub(super) const EVIDENCE: Evidence = Evidence {
         ("quorums-need-not-meet", rules::LEAD_WITH_TOO_FEW),
     ],
     rejections: &[rules::REFUSE_PREPARE, rules::REFUSE_ACCEPT],
+    lies: &[],
     why_not_leader: Some(super::questions::LEADS),
 };

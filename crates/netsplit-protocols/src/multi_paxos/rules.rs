@@ -10,7 +10,7 @@ rules_with_clients! {
         "{node} promises {node} to accept nothing below its ballot {n}.";
     notable REFUSE_PREPARE ("§2.2, phase 1"):
         "{node} refuses to give {node} a promise: it has promised {node} a higher ballot (round {n}).";
-    notable TOLD_CHOSEN ("§2.3"): "{node} was missing {n} chosen entries and learns them from {node}.";
+    notable TOLD_CHOSEN ("§2.3"): "{node} was missing {n|chosen entry|chosen entries} and catches up from {node}.";
     election LEAD ("§2.4"): "{node} has {n} of {n} promises and becomes leader with ballot {n}.";
     notable TAKE_OVER ("§2.2, phase 2"):
         "{node} re-proposes the value accepted for entry {n} in round {n}: it may already be chosen.";
@@ -20,7 +20,7 @@ rules_with_clients! {
     routine ACCEPT [server, leader, index] ("§2.2, phase 2"): "{node} accepts {node}'s proposal for entry {n}.";
     notable REFUSE_ACCEPT ("§2.2, phase 2"):
         "{node} refuses {node}'s proposal: it has promised {node} a higher ballot (round {n}).";
-    routine PROPOSE_AGAIN ("§2.5"): "{node} resends its proposal for entry {n} to {n} servers that have not answered.";
+    routine PROPOSE_AGAIN ("§2.5"): "{node} resends its proposal for entry {n} to {n|server that has|servers that have} not answered.";
     commit CHOSEN [server, index, acceptors] ("§2.3"):
         "{node}: entry {n} is chosen, since {n} servers have accepted it.";
     notable STEP_DOWN ("§2.4"): "{node} learns of a higher ballot (round {n}) and steps down.";

@@ -26,5 +26,6 @@ pub(super) const EVIDENCE: Evidence = Evidence {
         ("first-reply", rules::TRUST_FIRST_REPLY),
     ],
     rejections: &[],
+    lies: &[rules::EQUIVOCATE, rules::LIE_TO_CLIENT],
     why_not_leader: None,
 };

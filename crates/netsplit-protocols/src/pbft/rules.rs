@@ -22,7 +22,7 @@ rules! {
         "{node} executes number {n}, finds that it has already executed this request from {node}, and does nothing.";
     // Checkpoints, and catching up.
     routine STABLE ("§4.3"): "{node} has a stable checkpoint after number {n}, and drops the messages before it.";
-    notable SKIP ("§4.3"): "{node} adopts the state that a quorum had after number {n}, skipping {n} sequence numbers.";
+    notable SKIP ("§4.3"): "{node} adopts the state that a quorum had after number {n}, skipping {n|sequence number|sequence numbers}.";
     notable CATCH_UP: "{node} learns from {node} what it missed and advances from number {n} to number {n}.";
     // View changes.
     notable WAIT_TOO_LONG ("§4.4"): "{node} has waited {ns} for a request that has not been executed in view {n}.";

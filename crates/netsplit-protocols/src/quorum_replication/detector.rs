@@ -151,6 +151,10 @@ fn give_up(coordination: &mut Job, ctx: &mut Context<'_>) {
         Task::Read { .. } if coordination.demand.is_some() => (rules::GIVE_UP_READ, Outcome::Unknown),
         Task::Read { .. } => (rules::GIVE_UP_READ, Outcome::NotDone),
     };
-    ctx.note(Note::new(rule, [node(ctx.me), count, needed, u64::from(coordination.key)]));
+    let (me, key) = (node(ctx.me), u64::from(coordination.key));
+    ctx.note(match coordination.task {
+        Task::Write(..) if count >= needed => Note::new(rules::GIVE_UP_UNSYNCED, [me, key]),
+        _ => Note::new(rule, [me, count, needed, key]),
+    });
     answer(coordination, result, ctx);
 }

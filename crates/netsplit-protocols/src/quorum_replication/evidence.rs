@@ -24,5 +24,6 @@ pub(super) const EVIDENCE: Evidence = Evidence {
         ("ack-before-durable", rules::ACKNOWLEDGE_EARLY),
     ],
     rejections: &[],
+    lies: &[],
     why_not_leader: None,
 };

@@ -6,23 +6,23 @@ use crate::kit::tables::rules;
 rules! {
     routine START ("§4.1"): "{node} starts; keys on its disk: {n}, hints for others: {n}.";
     // Coordinators.
-    notable COORDINATE_WRITE ("§4.5"): "{node} sends {key} to {n} servers, and answers once {n} of them have it.";
+    notable COORDINATE_WRITE ("§4.5"): "{node} sends {key} to {n|server|servers}, and answers once {n|of them has|of them have} it.";
     notable COORDINATE_READ ("§4.5"):
-        "{node} requests {key} from {n} servers, and answers its client once {n} of them have replied.";
+        "{node} requests {key} from {n|server|servers}, and answers its client once {n|of them has|of them have} replied.";
     notable REFUSE ("§4.5"):
         "{node} rejects the request: of the servers that could hold {key}, it believes {n} to be up, but it needs \
          {n}. Nothing was stored.";
     notable REFUSE_TOO_MANY ("§4.3"):
         "{node} rejects the request: the client wants {n} replicas to answer for {key}, which has only {n}.";
     routine ACK ("§4.5"): "{node} has {n} of {n} acknowledgements for {key}.";
-    commit WRITE_DONE ("§4.5"): "{node} has its {n} acknowledgements for {key} and tells {node} that the write succeeded.";
+    commit WRITE_DONE ("§4.5"): "{node} has its {n|acknowledgement|acknowledgements} for {key} and tells {node} that the write succeeded.";
     routine LATE_ACK ("§4.5"):
         "{node} learns from {node} that {key} is stored there too; the client already has its answer.";
     routine READ_REPLY ("§4.5"): "{node} has {n} of {n} replies for {key}.";
     notable READ_DONE [server, replies, key, value] ("§4.5"):
-        "{node} has its {n} replies for {key} and picks the newest: {value}.";
+        "{node} has its {n|reply|replies} for {key} and picks the newest: {value}.";
     notable READ_DONE_SIBLINGS ("§4.4"):
-        "{node} has its {n} replies for {key}, with {n} concurrent versions. It returns them all.";
+        "{node} has its {n|reply|replies} for {key}, with {n} concurrent versions. It returns them all.";
     notable GIVE_UP_WRITE ("§4.5"):
         "{node} has only {n} of {n} acknowledgements for {key} and times out: the outcome of the write is unknown.";
     notable GIVE_UP_READ ("§4.5"): "{node} has only {n} of {n} replies for {key} and times out: the read fails.";
@@ -39,7 +39,7 @@ rules! {
         "{node} stores {node}'s version alongside its own and now has {key} in {n} concurrent versions.";
     routine STORE_KNOWN ("§4.4"): "{node} keeps its version of {key}, which is at least as new as the one from {node}.";
     notable STORE_OLDER_CLOCK ("§4.4"):
-        "{node} drops the value from {node}, {value}: its timestamp is older than that of the stored value, {value}.";
+        "{node} does not store {3 value}, a write through {2 node}: its timestamp is older than that of the stored value, {value}.";
     notable STORE_OVERWRITE ("§5"): "{node} overwrites {key} with {node}'s version without comparing them.";
     notable STORE_HINT [server, key, home] ("§4.6"): "{node} stores {key} for {node} until it can hand it over.";
     routine TELL ("§4.5"): "{node} sends {node} its versions of {key}.";
@@ -51,7 +51,7 @@ rules! {
     notable MOVE_DONE ("§4.9"): "{node} learns that {node} has the moved keys, and drops them; keys: {n}.";
     notable TAKE_OVER ("§4.9"): "{node} accepts a handoff from {node}; keys: {n}.";
     // The ring.
-    election JOIN ("§4.8.1"): "{node} joins the ring with {n} virtual nodes.";
+    election JOIN ("§4.8.1"): "{node} joins the ring with {n|virtual node|virtual nodes}.";
     election LEAVE ("§4.8.1"): "{node} leaves the ring.";
     routine ORDER_IDLE ("§4.8.1"): "{node} ignores an order it has already carried out.";
     notable LEARN_RING ("§4.8.1"): "{node} learns from {node} that the ring has changed; members: {n}.";
@@ -81,7 +81,7 @@ rules! {
     violation SIBLING_FOLLOWS ("§4.4"):
         "{node} stores two versions of {key} as siblings, but one descends from the other.";
     violation ACKNOWLEDGED_MISSING ("§4.5"):
-        "{node} reports that {key} is written, but only {n} disks have it, not {n}.";
+        "{node} reports that {key} is written, but only {n|disk has|disks have} it, not {n}.";
     violation SAME_NAME [first, second, key] ("§4.4"):
         "{node} and {node} have two values of {key} under the same name.";
     violation HINT_LOST [server, key, home] ("§4.6"):
@@ -135,4 +135,6 @@ rules! {
         "Because of its flaw, {node} numbers its writes from 1 again. It should never use a number twice.";
     routine ACKNOWLEDGE_EARLY ("§4.5"):
         "Because of its flaw, {node} acknowledges the write to {node} before its disk has it. It should wait for the sync.";
+    notable GIVE_UP_UNSYNCED ("§4.5"):
+        "{node} has enough acknowledgements for {key}, but times out before its own disk has recorded the request.";
 }

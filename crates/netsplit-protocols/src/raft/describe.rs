@@ -112,6 +112,10 @@ impl Describe for Raft {
         views::cluster::side(Observer::of(world), side)
     }
 
+    fn reached_limit(world: &World<Self>) -> Option<String> {
+        questions::reached_limit(world)
+    }
+
     fn membership(world: &World<Self>) -> Option<Membership> {
         Some(views::cluster::membership(Observer::of(world)))
     }

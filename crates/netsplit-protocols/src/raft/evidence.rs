@@ -57,5 +57,6 @@ pub(super) const EVIDENCE: Evidence = Evidence {
         rules::PRE_VOTE_REFUSE_LEADER,
         rules::PRE_VOTE_REFUSE_LOG,
     ],
+    lies: &[],
     why_not_leader: Some(super::questions::LEADS),
 };

@@ -3,7 +3,7 @@
 use crate::kit::tables::rules;
 
 rules! {
-    routine START ("§5.1"): "{node} starts as a follower in term {n}, with {n} entries on its disk.";
+    routine START ("§5.1"): "{node} starts as a follower in term {n}, with {n|entry|entries} on its disk.";
     // Elections.
     notable START_ELECTION [server, silence, term] ("§5.2"):
         "{node} has not heard from a leader for {ns} and asks all others for their votes in term {n}.";
@@ -30,7 +30,7 @@ rules! {
     routine ADOPT_TERM [server, sender, term, before] ("§5.1"):
         "{node} learns from {node} that term {n} has started, and leaves term {n}.";
     notable REFUSE_STALE_TERM ("§5.1"): "{node} rejects {node}'s request for term {n}: it is already in term {n}.";
-    notable STEP_DOWN ("§5.1"): "{node} steps down as leader of term {n}; the outcome of {n} requests is unknown to it.";
+    notable STEP_DOWN ("§5.1"): "{node} steps down as leader of term {n}; the outcome of {n|request|requests} is unknown to it.";
     notable GIVE_UP_CANDIDACY ("§5.2"): "{node} gives up its candidacy for term {n}.";
     notable CHECK_QUORUM ("dissertation §6.2"):
         "{node} leads term {n}, but no majority has answered its heartbeats within an election timeout.";

@@ -26,5 +26,6 @@ pub(super) const EVIDENCE: Evidence = Evidence {
         ("merge-by-sum", rules::ADD_COUNTS),
     ],
     rejections: &[],
+    lies: &[],
     why_not_leader: None,
 };

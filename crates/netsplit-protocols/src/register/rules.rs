@@ -10,21 +10,21 @@ const CRDT: &str = "Shapiro et al. 2011, §3";
 const DYNAMO: &str = "Dynamo, §4.4";
 
 rules! {
-    routine START: "{node} starts with {n} keys on its disk.";
+    routine START: "{node} starts with {n|key|keys} on its disk.";
     // Coordinators.
     notable QUERY (ABD): "{node} queries all replicas for {key} on behalf of {node}; it needs {n}.";
     routine QUERY_ANSWERED (ABD): "{node} receives {value} from {node} with tag number {n}.";
     routine QUERY_ANSWERED_PLAIN: "{node} receives {node}'s state for {key}.";
     notable CHOOSE_TAG [server, replies, client, tag] (ABD):
-        "{node} has replies from {n} replicas and assigns {node}'s write the number {n}.";
+        "{node} has replies from {n|replica|replicas} and assigns {node}'s write the number {n}.";
     notable WRITE_BACK (ABD):
         "{node} has read {value} with tag number {n} and writes it back to a majority before answering {node}.";
     notable ANSWER_WITHOUT_WRITE_BACK: "{node} answers {node} with {value} without first writing it back to a majority.";
     routine STORE [server, value, key, tag] (ABD): "{node} stores {value} under {key} with tag number {n}.";
     routine STORE_KNOWN (ABD): "{node} already has {key} with the same or a higher tag number.";
     routine STORED_BY (ABD): "{node} learns that {node} has stored it: {n} of {n}.";
-    commit ON_ENOUGH (ABD): "{node} sees {n} replicas ({n} needed) storing {node}'s update.";
-    commit WRITE_BACK_DONE (ABD): "{node} sees {n} replicas ({n} needed) storing the value {node} reads.";
+    commit ON_ENOUGH (ABD): "{node} sees {n|replica|replicas} ({n} needed) storing {node}'s update.";
+    commit WRITE_BACK_DONE (ABD): "{node} sees {n|replica|replicas} ({n} needed) storing the value {node} reads.";
     routine ASK_AGAIN: "{node} asks the silent replicas again about {node}'s request.";
     fault REFUSE_TOO_FEW:
         "{node} has heard from only {n} of the replicas, needs {n}, and refuses {node}'s request: nothing was stored.";
@@ -49,7 +49,7 @@ rules! {
          later write.";
     routine TAKE_OVER: "{node} adopts {node}'s value: {key} is {value}.";
     routine JOIN_COUNTER (CRDT): "{node} merges in {node}'s state for {key}: the count is {int}.";
-    routine JOIN_SET (CRDT): "{node} merges in {node}'s state for {key}: {n} elements.";
+    routine JOIN_SET (CRDT): "{node} merges in {node}'s state for {key}: {n|element|elements}.";
     notable LAST_WRITER_WINS:
         "{node} compares its own value with {node}'s for {key} and keeps the one with the later timestamp: \
          {value} is dropped.";
@@ -68,7 +68,7 @@ rules! {
     notable PRIMARY_REFUSES: "{node} refuses {node}'s request: {key} is {value}, not the expected value.";
     commit ALL_STORED: "{node} knows that {n} of {n} servers have stored {node}'s write.";
     fault BLOCKED:
-        "{node} still has no reply from {n} backups, cannot continue without them, and tells {node} that the \
+        "{node} still has no reply from {n|backup|backups}, cannot continue without them, and tells {node} that the \
          outcome is unknown.";
     fault DROP_BACKUP [server, backup]:
         "{node} hears nothing from {node}, assumes that it has crashed, and continues without it.";
@@ -80,7 +80,7 @@ rules! {
     notable ENTER_VIEW: "{node} learns from {node} about view {n} and waits to be brought up to date.";
     routine REFUSE_OLD_VIEW: "{node} tells {node} that view {n} is over: the current view is {n}.";
     notable TRANSFER: "{node} brings {node} up to date, with all {n} keys of view {n}.";
-    notable ADOPT_STORE: "{node} replaces its own store with {node}'s: {n} keys.";
+    notable ADOPT_STORE: "{node} replaces its own store with {node}'s: {n|key|keys}.";
     notable BACKUP_BACK: "{node} counts {node} among its backups again.";
     notable TELL_BEHIND: "{node} was down or dropped, may have missed writes, and asks to be brought up to date.";
     routine HEAR_BEHIND: "{node} learns that {node} may also have missed writes.";
@@ -102,13 +102,13 @@ rules! {
     client CLIENT_UNKNOWN: "{node} times out: its request may have taken effect, or may still do so.";
     // Properties.
     violation NOT_ON_MAJORITY (ABD):
-        "{node} was answered with tag number {n} for {key}, but only {n} disks hold that tag or a higher one.";
+        "{node} was answered with tag number {n} for {key}, but only {n|disk holds|disks hold} that tag or a higher one.";
     violation TWO_VALUES [first, second, key, tag] (ABD):
         "{node} and {node} hold different values of {key} with the same tag number {n}.";
     violation FAILED_BUT_STORED [client, key, server]:
         "{node} was told that its write of {key} failed, but {node} has stored it.";
     violation TWO_PRIMARIES [first, second]: "{node} and {node} both act as primary: split brain.";
-    violation REPLICA_SHRANK: "{node} replaced its value of {key} with an older one.";
+    violation REPLICA_SHRANK: "{node} has lost its newest value of {key}.";
     violation INVENTED [server, key, author, denier]:
         "{node} knows of updates to {key} from {node} that {node} never made.";
     violation ACKNOWLEDGED_IS_GONE [server, client]:

@@ -219,7 +219,10 @@ pub(super) fn facts(names: &Names) -> Facts {
         all.filter(move |(_, name)| ScriptRole::named(name) == kind).map(|(role, _)| role)
     };
     let liveness = (1..).zip(&names.properties).filter(|(_, it)| it.expected == Expected::Eventually);
+    let of_properties = ((rules::ALL.len() + names.sentences.len()) as u16..).zip(&names.properties);
+    let claims = of_properties.filter(|(_, it)| it.expected != Expected::Never);
     Facts::default()
+        .with_unmet_claims(claims.map(|(rule, _)| rule))
         .with_leaders(roles(ScriptRole::Leader))
         .with_candidates(roles(ScriptRole::Candidate))
         .with_liars(roles(ScriptRole::Liar))

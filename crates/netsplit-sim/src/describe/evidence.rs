@@ -14,6 +14,8 @@ pub struct Evidence {
     pub flaws: &'static [(&'static str, u16)],
     /// The rules whose answer is a no, and so counts towards no quorum.
     pub rejections: &'static [u16],
+    /// The rules by which a Byzantine server sends something false.
+    pub lies: &'static [u16],
     /// The [number](super::Ask::number) of the question why a server does not lead.
     pub why_not_leader: Option<u8>,
 }

@@ -21,6 +21,7 @@ pub struct Facts {
     requests: Vec<u8>,
     refusals: Vec<u16>,
     liveness: Vec<u16>,
+    unmet_claims: Vec<u16>,
     client_params: &'static [&'static str],
     role_field: Option<&'static str>,
     has_deletes: bool,
@@ -76,6 +77,12 @@ impl Facts {
     #[must_use]
     pub fn with_liveness(self, properties: impl IntoIterator<Item = u16>) -> Self {
         Self { liveness: Vec::from_iter(properties), ..self }
+    }
+
+    /// Sets the rules of violations whose sentence says what should be true, and not what has happened.
+    #[must_use]
+    pub fn with_unmet_claims(self, rules: impl IntoIterator<Item = u16>) -> Self {
+        Self { unmet_claims: Vec::from_iter(rules), ..self }
     }
 
     /// Sets the field that holds a server's role, if properties read the role as a field.
@@ -195,6 +202,11 @@ impl Facts {
     /// Whether this property is a liveness property.
     pub fn is_liveness(&self, property: u16) -> bool {
         self.liveness.contains(&property)
+    }
+
+    /// Whether this rule's sentence says [what should be true](Self::with_unmet_claims).
+    pub fn is_unmet_claim(&self, rule: u16) -> bool {
+        self.unmet_claims.contains(&rule)
     }
 
     /// Whether the field with this name holds a server's role.

@@ -200,8 +200,8 @@ pub struct Rule {
     pub section: &'static str,
     /// A complete sentence with `{placeholders}` for the note's values, filled in order. The text between the
     /// braces selects the format: `{node}` a participant, `{n}` an unsigned number, `{int}` a signed number,
-    /// `{key}` a key, `{value}` a value encoded by [`value_arg`], `{ns}` a duration. A translation that needs
-    /// a different order gives the position: `{2 node}`.
+    /// `{key}` a key, `{value}` a value encoded by [`value_arg`], `{ns}` a duration, `{n|reply|replies}` a
+    /// number with its noun. A translation that needs a different order gives the position: `{2 node}`.
     pub sentence: &'static str,
     /// The mark for this rule, if users are likely to look for its events.
     pub mark: Option<Mark>,

@@ -133,6 +133,9 @@ fn shown_arg(form: &str, arg: u64) -> String {
         "plain" => shown_number(value),
         "text" => in_text_of_run(&crate::note::text_of(arg)),
         "ns" => SimDuration(arg).to_string(),
+        _ if let Some((one, many)) = form.strip_prefix("n|").and_then(|nouns| nouns.split_once('|')) => {
+            format!("{arg} {}", if arg == 1 { one } else { many })
+        }
         _ => unreachable!("unknown placeholder {form}"),
     }
 }
@@ -147,6 +150,10 @@ mod tests {
         let args = Note::new(0, [node(NodeId::server(3)), 3, 0, 407_000_000]).args;
         let text = render("{node} wants term {n}, key {key}, after {ns}.", &args);
         assert_eq!(text, "n4 wants term 3, key x, after 407 ms.");
+        assert_eq!(
+            render("{n|reply|replies} of {n|disk has|disks have}", &[1, 2, 0, 0]),
+            "1 reply of 2 disks have"
+        );
         assert_eq!(render("Den Term {2 n} will {1 node}.", &args), "Den Term 3 will n4.");
     }
 

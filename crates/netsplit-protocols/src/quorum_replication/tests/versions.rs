@@ -88,7 +88,7 @@ fn a_coordinator_whose_clock_is_ahead_makes_a_later_write_disappear() {
     assert_eq!(lab.held(), [[4]; 3], "and the later one is gone");
     assert_eq!(
         lab.said("store-older-clock")[0],
-        "n2 drops the value from n2, E: its timestamp is older than that of the stored value, D."
+        "n2 does not store E, a write through n2: its timestamp is older than that of the stored value, D."
     );
     assert!(lab.broken().is_empty(), "by timestamps nothing went wrong");
 }

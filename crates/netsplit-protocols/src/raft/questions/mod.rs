@@ -1,6 +1,7 @@
 //! Answers to "why not?" questions about Raft: why a server did not win, why an entry is not committed, which
 //! servers are missing, and what happened to a request.
 
+mod backlog;
 mod catch_up;
 mod commitment;
 mod configuration;
@@ -18,6 +19,7 @@ use netsplit_words::say;
 use super::types::LogIndex;
 use crate::kit::questions::{about_row, last_row};
 
+pub(super) use backlog::reached_limit;
 pub(super) use facts::Facts;
 
 /// Why is this server not the leader, or why is there no leader?

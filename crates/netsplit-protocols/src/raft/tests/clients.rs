@@ -86,7 +86,7 @@ fn a_leader_that_steps_down_answers_nothing_of_what_may_yet_be_committed() {
     lab.ask(C1, n(1), Operation::write(0, 4)).pass(ms(10)).stand(n(2)).heal().pass(ms(400));
     assert_eq!(
         lab.said("step-down"),
-        ["n1 steps down as leader of term 1; the outcome of 1 requests is unknown to it."]
+        ["n1 steps down as leader of term 1; the outcome of 1 request is unknown to it."]
     );
     assert_eq!(lab.outcomes(), [DONE], "the next leader commits it when the client asks again");
 }

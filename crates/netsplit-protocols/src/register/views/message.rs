@@ -9,7 +9,7 @@ use netsplit_words::{say, word};
 use super::{field, server, shown_operation, shown_reading, shown_version};
 use crate::kit::shown::{briefly, operation_label, read_label, value_label};
 use crate::register::message::{Answer, ClientReply, Message, Refusal, Request, VersionInfo};
-use crate::register::state::State;
+use crate::register::state::{Reading, State};
 use crate::register::types::{OpId, View};
 
 /// Title and fields of a message.
