@@ -55,8 +55,15 @@ pub struct StoredDrafts(Vec<StoredDraft>);
 impl StoredDrafts {
     /// Reads the stored form. Anything else counts as an empty list, since other pages of a site can write there.
     pub fn from_json(json: &str) -> Self {
-        let pairs: Vec<(String, String)> = serde_json::from_str(json).unwrap_or_default();
-        Self(pairs.into_iter().map(|(code, fragment)| StoredDraft { code, fragment }).collect())
+        // The errors of a typed reader would add float formatting to the download of every sequence.
+        let Ok(Value::Array(pairs)) = serde_json::from_str(json) else { return Self::default() };
+        let drafts = pairs.iter().map(|pair| match &pair.as_array()?[..] {
+            [Value::String(code), Value::String(fragment)] => {
+                Some(StoredDraft { code: code.clone(), fragment: fragment.clone() })
+            }
+            _ => None,
+        });
+        Self(drafts.collect::<Option<_>>().unwrap_or_default())
     }
 
     /// The stored form: a list of pairs of a script and its fragment.

@@ -95,7 +95,10 @@ pub fn bars(run: &dyn Run, scene: &Scene, board: &Board) -> BTreeMap<WallId, Vec
         }
         WallForm::Line(_) | WallForm::Label => None,
     };
-    run.walls().into_iter().filter_map(of_wall).collect()
+    // Collecting would add a sort to the first download.
+    let mut bars = BTreeMap::new();
+    bars.extend(run.walls().into_iter().filter_map(of_wall));
+    bars
 }
 
 /// A short piece of wall at right angles to a link. The link's own arrows show a one-way cut.
