@@ -33,7 +33,7 @@ struct Fault {
     items: Vec<Value>,
 }
 
-fn faults(dice: &mut Dice) -> Vec<Fault> {
+fn faults(dice: &mut Dice, document: &Value) -> Vec<Fault> {
     let server = |dice: &mut Dice| dice.pick(&["n1", "n2", "n3"]);
     let passing = |words, dice: &mut Dice, start: Value, end: Value| {
         let from = 500 + dice.below(5_000);
@@ -54,6 +54,12 @@ fn faults(dice: &mut Dice) -> Vec<Fault> {
         Fault { words: &["paused"], list: "faults", items: vec![pause] },
         Fault { words: &["'s clock"], list: "clocks", items: vec![clock] },
     ];
+    let flaws = open(&RunRecord::from_json(&document.to_string()).unwrap()).unwrap().about().flaws;
+    if !flaws.is_empty() {
+        let name = flaws[dice.below(flaws.len())].name;
+        all.remove(dice.below(all.len()));
+        all.push(Fault { words: &["flaw"], list: "flaws", items: vec![json!(name)] });
+    }
     for _ in 0..dice.below(4) {
         all.remove(dice.below(all.len()));
     }
@@ -70,6 +76,10 @@ fn without_faults(seed: u64, dice: &mut Dice) -> Value {
         ("register", json!({ "design": "ca", "failover": true })),
         ("quorum-replication", json!({ "r": 2, "w": 2, "reconciliation": "last_writer_wins" })),
         ("quorum-replication", json!({ "r": 1, "w": 2 })),
+        ("pbft", json!({})),
+        ("gossip", json!({})),
+        ("script", json!({ "code": "primary-backup" })),
+        ("script", json!({ "code": "chain-replication" })),
     ]);
     let request = |number: u64| {
         let op =
@@ -78,9 +88,10 @@ fn without_faults(seed: u64, dice: &mut Dice) -> Value {
         json!({ "at": dice.millis(700 * number, 700 * number + 600), "do": { "request": request } })
     };
     json!({
-        "protocol": protocol, "params": params, "nodes": 3, "seed": seed.to_string(), "until": "10s",
+        "protocol": protocol, "params": params, "nodes": if protocol == "pbft" { 4 } else { 3 },
+        "seed": seed.to_string(), "until": "10s",
         "clients": [{ "home": "n1" }, { "home": "n2" }],
-        "script": Vec::from_iter((1..11).map(request)), "faults": [], "clocks": [],
+        "script": Vec::from_iter((1..11).map(request)), "faults": [], "clocks": [], "flaws": [],
     })
 }
 
@@ -148,7 +159,8 @@ fn fails_alike(other: &dyn Run, run: &dyn Run, subject: &Subject, request: Optio
 /// `None` if the run has no failure. Otherwise whether its causes were checked, or what is wrong with them.
 fn examined(seed: u64) -> Option<Result<bool, String>> {
     let dice = &mut Dice::new(seed, 0);
-    let (base, faults) = (without_faults(seed, dice), faults(dice));
+    let base = without_faults(seed, dice);
+    let faults = faults(dice, &base);
     let document = with(base.clone(), &Vec::from_iter(&faults));
     let (record, run) = finished(&document);
     let subject = usual_subject(&*run, &Summary::of(&*run, &record))?;
@@ -165,7 +177,7 @@ fn examined(seed: u64) -> Option<Result<bool, String>> {
             }
             Origin::Rule(_) => fault.list == "faults",
             Origin::Clock(_) => fault.list == "clocks",
-            Origin::Flaw(_) => false,
+            Origin::Flaw(_) => fault.list == "flaws",
         })
     };
     let causes = Vec::from_iter(faults.iter().filter(is_cause));
@@ -230,7 +242,7 @@ fn a_lab_is_replayed_with_the_requests_that_it_has_sent() {
     );
 }
 
-fn explained(document: &Value) -> Explanation {
+pub(super) fn explained(document: &Value) -> Explanation {
     let (record, run) = finished(document);
     let subject = usual_subject(&*run, &Summary::of(&*run, &record)).unwrap();
     checked("written", &*run, &record.scenario, &subject)

@@ -16,7 +16,7 @@ use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::random::{Draw, Purpose, Stream};
 use netsplit_sim::run::{Limits, Run};
 use netsplit_sim::time::{SimDuration, SimTime};
-use netsplit_view::diagram::story::{Change, Ending, Event, Story};
+use netsplit_view::diagram::story::{Aspect, Change, Ending, Event, Story};
 use netsplit_view::explanation::{Explanation, Unexplained, usual_subject};
 use netsplit_view::picture::sequence::Sheet;
 use netsplit_view::picture::{PRINT_WIDTH, Theme};
@@ -46,6 +46,7 @@ pub(super) fn checked(name: &str, run: &dyn Run, scenario: &Scenario, subject: &
     arrows_are_messages(run, story, &context);
     lanes_are_in_order(story, &context);
     witness_is_there(run, subject, story, &context);
+    values_come_with_arrows(run, story, &context);
     quorums_are_whole(&explanation, &context);
     explanation
 }
@@ -102,6 +103,24 @@ fn lanes_are_in_order(story: &Story, context: &str) {
     assert!(of_requests.is_sorted_by_key(|event| event.at.step), "the requests are reordered: {context}");
 }
 
+/// A box of a replica's values stands below the message that has brought them, if the excerpt has room for that arrow.
+fn values_come_with_arrows(run: &dyn Run, story: &Story, context: &str) {
+    let numbered = story.sections.iter().skip_while(|section| section.numbered.is_none());
+    let boxes =
+        numbered.flat_map(|it| &it.events).filter(|it| matches!(it.change, Change::Shows(Aspect::Values, _)));
+    for Event { at, node, .. } in boxes.filter(|_| story.messages.len() < 25) {
+        let has_arrow = match run.event(at.step).unwrap().kind {
+            EventKind::Deliver { message, .. } => {
+                message.link.from == *node || story.messages.iter().any(|it| it.id == message)
+            }
+            // A disk stores only what an earlier step has written.
+            EventKind::Durable { .. } => false,
+            _ => true,
+        };
+        assert!(has_arrow, "{node} has a value from nowhere in {:?}: {context}", at.step);
+    }
+}
+
 fn witness_is_there(run: &dyn Run, subject: &Subject, story: &Story, context: &str) {
     let has = |test: &dyn Fn(&Event) -> bool| assert!(events(story).any(test), "no witness: {context}");
     match subject {
@@ -122,12 +141,17 @@ fn witness_is_there(run: &dyn Run, subject: &Subject, story: &Story, context: &s
             has(&|event| (event.at.step, &event.change) == (*invoked, &Change::Begins));
         }
         Subject::LostWrite | Subject::Outage => has(&|event| event.change == Change::Begins),
-        Subject::State(_) => {}
+        Subject::State(sentence) => {
+            let last = story.sections.iter().rfind(|section| section.numbered.is_some()).unwrap();
+            assert!(last.text.contains(sentence), "{context}");
+        }
     }
 }
 
 /// A server that counts "3 of 5" has arrows from two others, unless a box says how many replies are folded.
-fn quorums_are_whole(Explanation { sentences, story, .. }: &Explanation, context: &str) {
+/// Returns how many such counts there are.
+fn quorums_are_whole(Explanation { sentences, story, .. }: &Explanation, context: &str) -> usize {
+    let mut counts = 0;
     for sentence in sentences {
         let words = Vec::from_iter(sentence.text.split([' ', ',', '.']).filter(|word| !word.is_empty()));
         for (place, four) in words.windows(4).enumerate() {
@@ -150,8 +174,10 @@ fn quorums_are_whole(Explanation { sentences, story, .. }: &Explanation, context
             let is_folded =
                 own().any(|it| matches!(&it.change, Change::Mark(mark) if mark.text.contains("repl")));
             assert!(senders.len() + 1 >= count || is_folded, "{count} at {}: {context}", counter.name);
+            counts += 1;
         }
     }
+    counts
 }
 
 fn to_end(record: &netsplit_scenarios::document::run_record::RunRecord) -> Box<dyn Run> {
@@ -215,7 +241,9 @@ fn every_flaw_is_named_where_it_has_acted() {
         )
         .story
         .description();
-        assert!(text.contains("Because of its flaw"), "{flaw}, seed {seed}:\n{text}");
+        let own = run.facts().evidence().flaws.iter().find(|(name, _)| flaw.ends_with(name)).expect(&flaw).1;
+        let words = run.about().rules[usize::from(own)].sentence.split(['{', '}']).step_by(2);
+        assert!(words.into_iter().all(|it| text.contains(it)), "{flaw}, seed {seed}:\n{text}");
     });
 }
 
@@ -268,6 +296,7 @@ fn a_stale_read_has_the_election_the_write_and_the_missing_update() {
     for part in ["3 of 5 votes", "3 of 5 servers", "The wall stops", "two leaders", "the read is stale"] {
         assert!(text.contains(part), "{part}: {text}");
     }
+    assert_eq!(quorums_are_whole(&explanation, &text), 2, "a rewording must not switch that check off");
     run.limit(Limits { log_bytes: 1, ..Limits::default() });
     assert_eq!(
         Explanation::of(&*run, &record.scenario, &subject, run.step()),

@@ -9,6 +9,7 @@ mod exhaustive;
 mod explanations;
 mod find_figures;
 mod find_nothing;
+mod mechanisms;
 mod mutants;
 mod script_explanations;
 mod state_counts;

@@ -7,9 +7,19 @@ use netsplit_explore::grade::grade;
 use netsplit_scenarios::exercise::{Exercise, shipped};
 use netsplit_scenarios::open::open;
 use netsplit_sim::id::Step;
+use netsplit_view::explanation::Explanation;
 use rayon::prelude::{IntoParallelIterator, ParallelIterator};
 
 use super::explanations::{assert_tells, checked, of_gallery};
+
+/// The checked explanation of a wrong solution, whose name begins with that of its exercise.
+fn of_solution(name: &str, code: &str) -> Explanation {
+    let exercise = Exercise::from_json(name.split("--").next().and_then(shipped::document).unwrap()).unwrap();
+    let failure = grade(&exercise, code, 1).failure.expect(name);
+    let mut run = open(&failure.record).unwrap();
+    run.seek_step(Step(failure.step)).unwrap();
+    checked(&format!("wrong {name}"), &*run, &failure.record.scenario, &failure.subject())
+}
 
 #[test]
 fn a_wrong_solution_is_explained_by_its_deciding_event() {
@@ -24,15 +34,27 @@ fn a_wrong_solution_is_explained_by_its_deciding_event() {
     ];
     cases.into_par_iter().for_each(|(name, parts)| {
         let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("exercises/wrong/{name}.rhai"));
-        let exercise =
-            Exercise::from_json(name.split("--").next().and_then(shipped::document).unwrap()).unwrap();
-        let failure = grade(&exercise, &fs::read_to_string(file).unwrap(), 1).failure.expect(name);
-        let mut run = open(&failure.record).unwrap();
-        run.seek_step(Step(failure.step)).unwrap();
-        assert_tells(
-            &checked(&format!("wrong {name}"), &*run, &failure.record.scenario, &failure.subject()),
-            parts,
-        );
+        assert_tells(&of_solution(name, &fs::read_to_string(file).unwrap()), parts);
+    });
+}
+
+#[test]
+fn a_message_that_never_arrives_is_told_with_the_resend_that_is_missing() {
+    let (solution, _) = include_str!("../exercises/exactly-once.rhai").split_once("// CHECKS").unwrap();
+    let cases = [
+        ("no-resend", "after(150, \"resend\");", "", "“data: index 0, value 1”"),
+        ("any-ack", "m.index != this.confirmed", "this.unconfirmed.is_empty()", "“data: index 6, value 7”"),
+        (
+            "gives-up",
+            "fn on_resend() {",
+            "fn on_resend() { if now > 30000 { return; }",
+            "it has never arrived",
+        ),
+    ];
+    cases.into_par_iter().for_each(|(name, right, wrong, part)| {
+        let explanation = of_solution(&format!("exactly-once--{name}"), &solution.replace(right, wrong));
+        assert_tells(&explanation, &[part, "n1 does not send it to n2 again"]);
+        assert!(explanation.story.messages.iter().filter(|it| it.label.contains('×')).count() <= 1, "{name}");
     });
 }
 

@@ -33,7 +33,7 @@ pub(crate) fn write(explanation: &Result<Explanation, Unexplained>, out: &mut dy
     };
     writeln!(out, "  {}:", visible(&explanation.title))?;
     for (number, sentence) in (1..).zip(&explanation.sentences) {
-        writeln!(out, "  {number}. {:>8}  {}", format::time(sentence.moment.time), visible(&sentence.text))?;
+        writeln!(out, "  {number}. {:>8}  {}", format::time(sentence.begins), visible(&sentence.text))?;
     }
     explanation.afterword().try_for_each(|line| writeln!(out, "  {}", visible(line)))
 }

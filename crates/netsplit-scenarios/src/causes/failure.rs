@@ -48,7 +48,7 @@ impl Request {
 }
 
 /// When a request arrived at its client, which may have been busy then.
-pub(super) fn wanted(run: &dyn Run, row: &OpRow) -> SimTime {
+pub fn wanted(run: &dyn Run, row: &OpRow) -> SimTime {
     let deferred = run.deferred();
     let place = deferred.binary_search_by_key(&row.invoked.step, |it| it.invoked);
     place.map_or(row.invoked.time, |place| deferred[place].wanted)

@@ -16,7 +16,7 @@ use netsplit_sim::run::Run;
 
 use crate::document::Scenario;
 use crate::document::run_record::RunRecord;
-pub use failure::{Failure, Request, served_after};
+pub use failure::{Failure, Request, served_after, wanted};
 pub use reduction::{Reduction, chunks};
 use replays::Replays;
 pub use suspects::{Origin, Suspect, suspects};

@@ -9,13 +9,14 @@ use netsplit_checkers::words;
 use netsplit_scenarios::assessment::{ClientHistory, Coverage, ValueCopy, Writes, missed_write};
 use netsplit_scenarios::causes::{Failure, Request};
 use netsplit_scenarios::pausing::pause;
+use netsplit_sim::describe::Violation;
+use netsplit_sim::event::EventKind;
 use netsplit_sim::history::{OpRow, Outcome};
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_words::say;
 
 use super::Unexplained;
 use super::case::{Case, listed};
-
 use super::proof::Reach;
 use super::requests::Served;
 use super::scene::{Outline, Scene};
@@ -44,6 +45,10 @@ impl Case {
         let (end, _) = read.returned_by(self.end).ok_or(Unexplained::Nothing)?;
         self.is_about(read, Failure::Stale);
         let guarantee = self.session_guarantee(read, write);
+        let violation = self.run.violations().iter().copied().find(|(at, it)| {
+            (write.invoked..=end).contains(at)
+                && self.run.about().key_argument(&it.note) == Some(read.operation.key)
+        });
         self.record_around(&[write], end.step).await?;
         let (client, old, new) = (read.client, self.result(read), self.value(write));
         let mut outline = Outline { key: Some(read.operation.key), ..Outline::default() };
@@ -53,7 +58,15 @@ impl Case {
         outline.scenes.push(self.in_brief(write));
         if let Some((reading, writing)) = self.served(read).zip(self.served(write)) {
             let copies = self.copies(write).await?;
-            let missed = self.missed_by(&reading, write, &copies);
+            let mut missed = self.missed_by(&reading, write, &copies);
+            // Without a missing copy, a rule that the servers have broken may say why.
+            if let Some((at, Violation { note, .. })) =
+                violation.filter(|_| missed.is_empty() || write.operation.is_delete())
+            {
+                missed = self.conflicts(&note, at.step);
+                missed.retain(|scene| scene.at > outline.scenes[0].at);
+                missed.push(Scene { sentences: vec![self.sentence(&note)], ..self.decision(at.step) });
+            }
             outline.is_partial = missed.is_empty();
             outline.scenes.extend(missed);
             let reigns = [&reading, &writing].map(|it| self.leads_since(it.server, it.answered));
@@ -73,7 +86,10 @@ impl Case {
             }
             conclusion.append(reading.scene);
         }
-        conclusion.say(say!("So the read is stale: it returns {old} instead of {new}.", old, new));
+        conclusion.say(match write.operation.is_delete() {
+            true => say!("So the read is stale: it returns {old}, which was deleted.", old),
+            false => say!("So the read is stale: it returns {old} instead of {new}.", old, new),
+        });
         conclusion.sentences.extend(guarantee);
         conclusion.marks.push((end.step, client, Change::Mark(TextStyle::Alarm.of(say!("stale")))));
         outline.scenes.push(conclusion);
@@ -127,14 +143,34 @@ impl Case {
                     ));
                     scenes.push(scene);
                 }
+                Some(copy) if self.syncs_after(server, copy.stored).is_some_and(|synced| synced > by) => {
+                    scenes.extend(self.outages(&[server].into(), write.invoked.step..=copy.stored));
+                    let mut scene = Scene::at(copy.stored);
+                    self.prove(&mut scene, copy.stored, Reach::TRIGGER);
+                    scene.say(say!(
+                        "{value} reaches {server}, but is not on its disk in time for the read.",
+                        value,
+                        server
+                    ));
+                    scenes.push(scene);
+                }
                 Some(_) => {}
                 None => drop(unreached.insert(server, by)),
             }
         }
         scenes.extend(self.never_stored(write, &unreached, copies));
         let written = write.returned_by(self.end).map_or(write.invoked.step, |(moment, _)| moment.step);
-        scenes.iter_mut().for_each(|scene| scene.at = scene.at.max(written).min(read.answered));
+        // What has become of the write follows it, but a fault alone keeps its time.
+        for scene in scenes.iter_mut().filter(|it| it.named.is_empty() || !it.messages.is_empty()) {
+            scene.at = scene.at.max(written).min(read.answered);
+        }
         scenes
+    }
+
+    /// The step in which a server's disk next finishes a sync.
+    fn syncs_after(&self, server: NodeId, step: Step) -> Option<Step> {
+        let is_sync = |step: &Step| matches!(self.tape.event(*step).kind, Some(EventKind::Durable { node, .. }) if node == server);
+        (step.0..=self.end.0).map(Step).find(is_sync)
     }
 
     /// Why each of these servers had not stored a write by its step.
@@ -164,6 +200,8 @@ impl Case {
                     scene.sentences.extend(self.noted(step));
                     scenes.push(scene);
                 }
+                // Its arrow would contradict the words.
+                Some((_, Some(_))) if !self.run.facts().shows_replicas() => {}
                 _ => unexplained.push(server),
             }
         }
@@ -298,10 +336,12 @@ impl Case {
         let mut outline = Outline { key: Some(write.operation.key), ..Outline::default() };
         outline.title = say!("Why {value} was lost", value);
         outline.scenes.push(self.in_brief(&write));
-        let mut ends = Vec::from_iter(copies.iter().filter_map(|copy| Some((copy.destroyed?, copy.server))));
+        let mut ends = Vec::from_iter(
+            copies.iter().filter_map(|copy| Some((copy.destroyed?, copy.server, copy.stored))),
+        );
         ends.sort_unstable();
         let written = outline.scenes[0].at;
-        let last = ends.last().map_or(written, |(step, _)| written.max(*step));
+        let last = ends.last().map_or(written, |(step, ..)| written.max(*step));
         let lacking = self.run.topology().servers().filter(|server| match copies.is_empty() {
             true => self.servers_in(&outline.scenes).contains(server),
             false => copies.iter().all(|copy| copy.server != *server),
@@ -312,7 +352,13 @@ impl Case {
             outline.scenes.push(scene);
         }
         let drawn = &ends[ends.len().saturating_sub(MOST_COPIES)..];
-        outline.scenes.extend(drawn.iter().map(|(step, server)| self.destruction(*server, *step, &value)));
+        for &(step, server, stored) in drawn {
+            let mut scene = self.destruction(server, step, &value);
+            // The server is seen to have the value before it loses it.
+            scene.steps.insert(stored);
+            scene.messages.extend(self.tape.event(stored).handles);
+            outline.scenes.push(scene);
+        }
         outline.is_partial = outline.scenes.len() == 1 || drawn.len() < ends.len();
         let mut conclusion = Scene::at(last);
         conclusion.say(say!("{value} was acknowledged, but no server has it now: it is lost.", value));

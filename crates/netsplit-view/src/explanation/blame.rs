@@ -1,13 +1,14 @@
 //! Puts the causes that replays have found into words, and says what would have happened without one.
 
 use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 
 use netsplit_scenarios::causes::{
     Counterfactual, Diagnosis, Failure, Origin, Suspect, Unchecked, served_after,
 };
 use netsplit_scenarios::document::Scenario;
-use netsplit_sim::history::Outcome;
-use netsplit_sim::id::{NodeId, Step};
+use netsplit_sim::history::{Outcome, Value};
+use netsplit_sim::id::{Link, Step};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimDuration;
@@ -15,8 +16,10 @@ use netsplit_words::say;
 
 use super::case::Case;
 use super::scene::{Outline, Scene};
+use super::tape::Hindrance;
 use crate::diagram::answers;
 use crate::format;
+use crate::stage::groups;
 use crate::text::intervention_text;
 
 impl Outline {
@@ -39,27 +42,79 @@ impl Case {
         let mut scenes = Vec::new();
         for cause in causes.iter().filter(|it| !outline.names(&*self.run, it)) {
             let from_start = |sentences| Scene { sentences, ..Scene::at(Step(0)) };
-            scenes.extend(match &cause.origin {
-                Origin::Flaw(name) => self
-                    .flaw(name, &outline.scenes)
-                    .or_else(|| Some(from_start(vec![say!("The flaw {name} is switched on.", name)]))),
-                Origin::Clock(position) => Some(from_start(wrong_clock(scenario, *position))),
-                Origin::Entry(_) | Origin::Rule(_) => self.beginning(cause),
-            });
+            match &cause.origin {
+                Origin::Flaw(name) => scenes.push(
+                    self.flaw(name, &outline.scenes)
+                        .unwrap_or_else(|| from_start(vec![say!("The flaw {name} is switched on.", name)])),
+                ),
+                Origin::Clock(position) => scenes.push(from_start(wrong_clock(scenario, *position))),
+                Origin::Entry(_) | Origin::Rule(_) => match self.struck_message(cause) {
+                    Some(scene) => scenes.push(scene),
+                    None => scenes.extend(self.course(cause, &outline.scenes).into_iter().flatten()),
+                },
+            }
         }
-
         outline.add_before_conclusion(scenes);
     }
 
-    /// When a fault began, or last recurred.
-    fn beginning(&self, fault: &Suspect) -> Option<Scene> {
+    /// The message that a fault has dropped, withheld or changed.
+    fn struck_message(&self, fault: &Suspect) -> Option<Scene> {
+        let index =
+            self.tape.journeys.position(self.run.fault_schedule()[fault.entries[0]].what.message()?)?;
+        let sent = self.tape.messages[index].sent;
+        let names_it = |scene: &Scene| scene.named.contains(&fault.entries[0]);
+        self.missing(&[index], sent..=sent, None).filter(names_it).or_else(|| {
+            let mut scene = Scene { messages: [index].into(), ..Scene::at(sent) };
+            self.tell_tampering(&mut scene, &mut BTreeSet::new());
+            Some(scene).filter(names_it)
+        })
+    }
+
+    /// When a fault began or last recurred, a message that it has stopped, and its end if that precedes the conclusion.
+    fn course(&self, fault: &Suspect, scenes: &[Scene]) -> Option<Vec<Scene>> {
         let time = |entry: usize| self.run.fault_schedule()[entry].at;
         let applied = Vec::from_iter(starts(&*self.run, fault).filter(|it| self.applied_in(*it).is_some()));
-        let latest = time(*applied.last()?);
-        let mut scene = Scene::at(self.applied_in(*applied.last()?)?);
-        let told = applied.iter().filter(|entry| time(**entry) == latest);
+        let (last, by) = (*applied.last()?, scenes.last()?.at);
+        let start = self.applied_in(last)?;
+        let mut scene = Scene::at(start);
+        let told = applied.iter().filter(|entry| time(**entry) == time(last));
         scene.sentences.extend(told.filter_map(|entry| intervention_text::told_at(&*self.run, *entry)));
-        Some(scene)
+        let mut later = fault.entries.iter().filter_map(|entry| Some((*entry, self.applied_in(*entry)?)));
+        let end = later.find(|(_, step)| start < *step && *step <= by);
+        let mut course = vec![scene];
+        match &self.run.fault_schedule()[last].what {
+            Intervention::SetWall(_, links) => {
+                let period = start..=end.map_or(by, |(_, step)| step);
+                course.extend(self.stopped_across(links, period, scenes));
+            }
+            Intervention::Crash(..) | Intervention::Pause(_) => {
+                course[0].steps.extend([start].into_iter().chain(end.map(|(_, step)| step)));
+            }
+            _ => {}
+        }
+        course.extend(end.map(|(entry, step)| Scene {
+            sentences: Vec::from_iter(self.told_end(last, entry)),
+            ..Scene::at(step)
+        }));
+        Some(course)
+    }
+
+    /// A message that a wall has stopped: one of a fan that is drawn anyway, or else the last.
+    fn stopped_across(
+        &self,
+        links: &BTreeSet<Link>,
+        period: RangeInclusive<Step>,
+        scenes: &[Scene],
+    ) -> Option<Scene> {
+        let drawn = BTreeSet::from_iter(
+            scenes.iter().flat_map(Scene::all_messages).map(|it| self.tape.messages[it].sent),
+        );
+        let stopped = self.tape.find(period, |it| {
+            links.contains(&it.id.link) && it.hindrance(self.end) == Some(Hindrance::Wall)
+        });
+        let index = stopped.into_iter().max_by_key(|it| drawn.contains(&self.tape.messages[*it].sent))?;
+        let sent = self.tape.messages[index].sent;
+        self.missing(&[index], sent..=sent, None)
     }
 }
 
@@ -89,10 +144,16 @@ pub(super) fn harmless_entries(diagnosis: &Diagnosis) -> BTreeSet<usize> {
 
 /// What there is to say if no fault is needed, if others would do too, or if chance plays a part.
 pub(super) fn remarks(run: &dyn Run, scenario: &Scenario, diagnosis: &Diagnosis) -> Vec<String> {
+    let is_liar = |server| run.roles(server).iter().any(|(_, role)| run.facts().is_liar(*role));
     let mut remarks = Vec::new();
     if has_random_loss(run, scenario, &diagnosis.causes) {
         remarks.push(
             say!("Links lose messages at random. Which of those losses matter was not checked.").to_owned(),
+        );
+    } else if diagnosis.causes.is_empty() && run.topology().servers().any(is_liar) {
+        remarks.push(
+            say!("No fault is needed for this, beyond a server that does not follow the protocol.")
+                .to_owned(),
         );
     } else if diagnosis.causes.is_empty() {
         remarks.push(say!("No fault is needed for this.").to_owned());
@@ -157,6 +218,9 @@ pub(super) fn what_if(
             let took = format::elapsed(served_after(&**other, row)?);
             say!("Without {cause}, {client} waits only {took}.", cause, client, took)
         }
+        Some(Outcome::Ok(Value::Absent)) if row.operation.is_read() => {
+            say!("Without {cause}, {client} finds no value.", cause, client)
+        }
         Some(_) if row.operation.is_read() && !matches!(failure, Failure::Unserved(_)) => {
             let value = answers::answer_by(&**other, row, other.step());
             say!("Without {cause}, {client} reads {value}.", cause, client, value)
@@ -165,59 +229,58 @@ pub(super) fn what_if(
     })
 }
 
-/// What a fault is about, as far as its noun says.
-#[derive(PartialEq)]
-enum Kind<'a> {
-    Wall,
-    Crash(NodeId),
-    Pause(NodeId),
-    Clock(NodeId),
-    Disk(NodeId),
-    Flaw(&'a str),
-    Recurring,
-    Links,
-    LostMessage,
-    Other,
-}
-
-impl<'a> Kind<'a> {
-    fn of(run: &dyn Run, scenario: &Scenario, fault: &'a Suspect) -> Self {
-        match &fault.origin {
-            Origin::Flaw(name) => Self::Flaw(name),
-            Origin::Clock(position) => Self::Clock(scenario.clocks[*position].node),
-            Origin::Rule(rule) if scenario.extension.faults[*rule].every.is_some() => Self::Recurring,
-            Origin::Rule(_) if starts(run, fault).nth(1).is_some() => Self::Other,
-            Origin::Entry(_) | Origin::Rule(_) => match run.fault_schedule()[fault.entries[0]].what {
-                Intervention::SetWall(..) => Self::Wall,
-                Intervention::Crash(id, _) => Self::Crash(id),
-                Intervention::Pause(id) => Self::Pause(id),
-                Intervention::ClockOffset(id, _) | Intervention::ClockDrift(id, _) => Self::Clock(id),
-                Intervention::SetDisk(id, _) => Self::Disk(id),
-                Intervention::SetLink(..) | Intervention::ChangeLinks(_) => Self::Links,
-                Intervention::Drop(_) => Self::LostMessage,
-                _ => Self::Other,
-            },
+/// `the crash of n2`. Its sides or its time follow if that could mean another of `all`.
+fn distinct_noun(run: &dyn Run, scenario: &Scenario, fault: &Suspect, all: &[&Suspect]) -> String {
+    let first = fault.entries.first().map(|entry| &run.fault_schedule()[*entry]);
+    let own = noun(run, scenario, fault);
+    let is_unique = all.iter().filter(|other| noun(run, scenario, other) == own).count() == 1;
+    match first.filter(|_| !is_unique).map(|entry| (&entry.what, entry.at)) {
+        None => own,
+        Some((Intervention::SetWall(_, cuts), _)) => {
+            say!("the wall {groups}", groups = groups::words(cuts, run.topology()))
         }
+        Some((_, at)) => say!("{fault} at {time}", fault = own, time = format::time(at)),
     }
 }
 
-/// `the crash of n2`, or its time if that could mean another of `all`.
-fn distinct_noun(run: &dyn Run, scenario: &Scenario, fault: &Suspect, all: &[&Suspect]) -> String {
-    let kind = Kind::of(run, scenario, fault);
-    let is_unique = all.iter().filter(|other| Kind::of(run, scenario, other) == kind).count() == 1;
-    match kind {
-        Kind::Flaw(name) => say!("the flaw {name}", name),
-        Kind::Wall if is_unique => say!("the wall").to_owned(),
-        Kind::Crash(id) if is_unique => say!("the crash of {id}", id),
-        Kind::Pause(id) if is_unique => say!("the pause of {id}", id),
-        Kind::Clock(id) if is_unique => say!("the wrong clock of {id}", id),
-        Kind::Disk(id) if is_unique => say!("the change to the disk of {id}", id),
-        Kind::Recurring if is_unique => say!("the recurring fault").to_owned(),
-        Kind::Links if is_unique => say!("the change to the network").to_owned(),
-        Kind::LostMessage if is_unique => say!("the loss of the message").to_owned(),
-        _ => {
-            let time = fault.entries.first().map(|entry| run.fault_schedule()[*entry].at).unwrap_or_default();
-            say!("the fault that begins at {time}", time = format::time(time))
+fn noun(run: &dyn Run, scenario: &Scenario, fault: &Suspect) -> String {
+    let first = match &fault.origin {
+        Origin::Flaw(name) => return say!("the flaw {name}", name),
+        Origin::Clock(position) => {
+            return say!("the wrong clock of {id}", id = scenario.clocks[*position].node);
         }
+        Origin::Rule(rule) if scenario.extension.faults[*rule].every.is_some() => {
+            return say!("the recurring fault").to_owned();
+        }
+        Origin::Rule(_) if starts(run, fault).nth(1).is_some() => return say!("the fault").to_owned(),
+        Origin::Entry(_) | Origin::Rule(_) => &run.fault_schedule()[fault.entries[0]].what,
+    };
+    match (first, first.message().map(|id| (id.link.from, id.link.to))) {
+        (Intervention::SetWall(..), _) => say!("the wall").to_owned(),
+        (Intervention::Crash(id, _), _) => say!("the crash of {id}", id),
+        (Intervention::Pause(id), _) => say!("the pause of {id}", id),
+        (Intervention::ClockOffset(id, _) | Intervention::ClockDrift(id, _), _) => {
+            say!("the wrong clock of {id}", id)
+        }
+        (Intervention::SetDisk(id, _), _) => say!("the change to the disk of {id}", id),
+        (Intervention::SetLink(..) | Intervention::ChangeLinks(_), _) => {
+            say!("the change to the network").to_owned()
+        }
+        (Intervention::FireTimer(id, _), _) => say!("the early timeout of {id}", id),
+        (Intervention::Drop(_) | Intervention::Retime(..), Some((from, to)))
+            if run.extension().sequence.is_some() =>
+        {
+            say!("withholding the message from {from} to {to}", from, to)
+        }
+        (Intervention::Drop(_), Some((from, to))) => {
+            say!("the loss of the message from {from} to {to}", from, to)
+        }
+        (Intervention::Retime(..) | Intervention::DeliverNow(_), Some((from, to))) => {
+            say!("the changed timing of the message from {from} to {to}", from, to)
+        }
+        (Intervention::Duplicate(_), Some((from, to))) => {
+            say!("the second copy of the message from {from} to {to}", from, to)
+        }
+        _ => say!("the fault").to_owned(),
     }
 }

@@ -6,12 +6,13 @@ use netsplit_scenarios::causes::{Failure, Request, served_after};
 use netsplit_scenarios::edit::code;
 use netsplit_scenarios::pausing::pause;
 use netsplit_scenarios::subject::Subject;
-use netsplit_sim::describe::{Mark, Weight};
+use netsplit_sim::describe::{Mark, Weight, node_names};
 use netsplit_sim::history::OpRow;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::note::Note;
 use netsplit_sim::run::{self, Run, Stopped};
 use netsplit_sim::time::SimDuration;
+use netsplit_words::say;
 
 use super::scene::{Outline, Scene};
 use super::subjects::request_of_outage;
@@ -63,6 +64,11 @@ impl Case {
     /// Chooses the scenes. The cursor must be at the end.
     pub(super) async fn outline(&mut self, subject: &Subject) -> Result<Outline, Unexplained> {
         let mut outline = self.scenes_of(subject).await?;
+        // The clues of a built-in protocol lead to the lies behind a violation.
+        if self.violation.is_none() || code::is_script(&*self.run) {
+            let lies = self.lies(&outline.scenes).await?;
+            outline.add_before_conclusion(lies);
+        }
         self.tell_all_tampering(&mut outline.scenes);
         Ok(outline)
     }
@@ -136,7 +142,20 @@ impl Case {
                 && !code::is_printed(&*self.run, note)
                 && !self.run.facts().evidence().is_flaw(note.rule)
         });
-        notes.max_by_key(|note| rule(note).mark.is_some()).map(|note| self.sentence(note))
+        let note = notes.max_by_key(|note| rule(note).mark.is_some())?;
+        // Where a flaw acts, a server may be wrong to speak of a majority.
+        let is_flawed = self
+            .tape
+            .notes_in(step..=step)
+            .iter()
+            .any(|(_, it)| self.run.facts().evidence().is_flaw(it.rule));
+        match rule(note).mark.filter(|_| is_flawed) {
+            Some(Mark::Election) => self.new_role(step),
+            Some(Mark::Commit) => {
+                Some(say!("{node} takes that for enough, and commits.", node = self.tape.event(step).node?))
+            }
+            _ => Some(self.sentence(note)),
+        }
     }
 
     pub(super) fn sentence(&self, note: &Note) -> String {
@@ -172,5 +191,5 @@ impl Case {
 
 /// `n1, n2 and n4`.
 pub(super) fn listed(nodes: impl IntoIterator<Item = NodeId>) -> String {
-    format::joined(&Vec::from_iter(BTreeSet::from_iter(nodes).iter().map(|id| format!("{id:#}"))))
+    format::joined(&node_names::listed(&Vec::from_iter(BTreeSet::from_iter(nodes))))
 }

@@ -1,6 +1,6 @@
 //! Something that a script has not done by its deadline: the last attempt, what became of it, and who is silent.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_sim::describe::Violation;
 use netsplit_sim::id::{NodeId, Step};
@@ -9,7 +9,7 @@ use netsplit_words::say;
 
 use super::case::Case;
 use super::scene::Scene;
-use super::tape::Flight;
+use super::tape::{Flight, MessageIndex};
 use crate::format;
 
 /// The most changes of fields that are told.
@@ -36,7 +36,21 @@ impl Case {
         }
         let mut scenes = Vec::new();
         for change in changes.iter().take(MOST_CHANGES) {
-            scenes.push(self.changing(change).await?);
+            let mut scene = self.changing(change).await?;
+            let (server, later) = (change.server, change.step..=self.end);
+            let is_silent =
+                self.tape.find(later, |it| it.from() == server && it.is_between_servers()).is_empty();
+            // A server that keeps the news to itself may be why another has not got it.
+            if is_silent
+                && culprit.is_some_and(|it| it != server)
+                && self.run.status_at(server, self.end).0 == Status::Up
+            {
+                scene.say(say!("{server} sends nothing after that.", server));
+            }
+            scenes.push(scene);
+        }
+        if attempt.iter().all(|scene| scene.missing.is_empty()) {
+            attempt.extend(self.abandoned(named).await?);
         }
         scenes.append(&mut attempt);
         if scenes.is_empty() {
@@ -78,6 +92,49 @@ impl Case {
             conclusion.marks.extend(self.field_box(self.end, server, &fields));
         }
         Ok(scenes)
+    }
+
+    /// A message that has never arrived, although its sender has stopped sending it. One that a server has sent of its own
+    /// accord goes first, and then one to a named server.
+    async fn abandoned(&mut self, named: &BTreeSet<NodeId>) -> Result<Option<Scene>, Stopped> {
+        let routine = self.run.facts().sequences().routine;
+        let is_lost =
+            |it: &&Flight| it.is_blocked() && it.is_between_servers() && !routine.contains(&it.kind);
+        let lossy =
+            BTreeSet::from_iter(self.tape.messages.iter().filter(is_lost).map(|it| (it.id.link, it.kind)));
+        let mut by_content = BTreeMap::<_, Vec<MessageIndex>>::new();
+        for index in self.tape.find(self.tape.first()..=self.end, |it| lossy.contains(&(it.id.link, it.kind)))
+        {
+            let content = self.content(index).await?.map(|digest| digest.0);
+            by_content.entry((self.tape.messages[index].id.link, content)).or_default().push(index);
+        }
+        let time = |index: &MessageIndex| self.tape.event(self.tape.messages[*index].sent).time;
+        let rest = |index: &MessageIndex| self.tape.event(self.end).time.since(time(index));
+        let abandoned = by_content.values().filter_map(|copies| {
+            let last = copies.last()?;
+            let longest_gap = copies.array_windows().map(|[one, next]| time(next).since(time(one))).max();
+            let is_given_up = longest_gap.is_none_or(|gap| rest(last) > gap + gap);
+            let never_arrives = copies.iter().all(|it| self.tape.messages[*it].is_blocked());
+            (never_arrives && is_given_up).then_some((*last, copies.len()))
+        });
+        let Some((last, count)) = abandoned.min_by_key(|(last, count)| {
+            let flight = &self.tape.messages[*last];
+            (*count == 1, self.tape.question(*last).is_some(), !named.contains(&flight.to()), flight.sent)
+        }) else {
+            return Ok(None);
+        };
+        let (flight, rest) = (self.tape.messages[last], format::elapsed(rest(&last)));
+        self.go(flight.sent).await?;
+        let (from, to, what) = (flight.from(), flight.to(), say!("“{name}”", name = self.label(last, None)));
+        let Some(mut scene) = self.missing(&[last], flight.sent..=flight.sent, Some(&what)) else {
+            return Ok(None);
+        };
+        if count > 1 {
+            scene.repeats.insert(last, count);
+            scene.say(say!("{from} has sent it {count} times, and it has never arrived.", from, count));
+        }
+        scene.say(say!("{from} does not send it to {to} again in the next {rest}.", from, to, rest));
+        Ok(Some(scene))
     }
 
     /// The last message of a run that has fallen silent.

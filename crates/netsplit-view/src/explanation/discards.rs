@@ -11,7 +11,6 @@ use netsplit_sim::run::Stopped;
 use netsplit_words::say;
 
 use super::case::{Case, listed};
-
 use super::proof::Reach;
 use super::requests::Served;
 use super::scene::{Outline, Scene};

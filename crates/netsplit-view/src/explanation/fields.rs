@@ -127,6 +127,7 @@ impl Case {
             sentences.into_iter().for_each(|sentence| scene.say(sentence));
         }
         scene.marks.extend(self.field_box(step, node, &short));
+        self.add_timeout(&mut scene);
         Ok(scene)
     }
 

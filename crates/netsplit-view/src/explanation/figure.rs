@@ -74,6 +74,8 @@ struct Wall {
     links: BTreeSet<Link>,
     rises: Step,
     falls: Option<Step>,
+    /// A message that it stops, but that has to be drawn above it.
+    catches: Option<MessageIndex>,
 }
 
 impl Case {
@@ -84,9 +86,15 @@ impl Case {
         } else {
             self.story(&mut scenes, &outline).await?
         };
-        let sentences =
-            scenes.iter().map(|scene| Sentence { text: self.text(scene), moment: self.moment(scene.at) });
-
+        let mut latest = Step(0);
+        let sentences = scenes.iter().map(|scene| {
+            latest = latest.max(scene.begins.unwrap_or(scene.at));
+            Sentence {
+                text: self.text(scene),
+                begins: self.moment(latest).time,
+                moment: self.moment(scene.at),
+            }
+        });
         Ok(Explanation {
             title: outline.title,
             sentences: sentences.collect(),
@@ -140,6 +148,7 @@ impl Case {
             let later = scenes.remove(shortest);
             scenes[shortest - 1].append(later);
         }
+        conclusion.begins.get_or_insert(conclusion.at);
         conclusion.at = scenes.iter().map(|scene| scene.at).fold(conclusion.at, Step::max);
         scenes.push(conclusion);
         while owners(&scenes).len() > MOST_ARROWS && self.fold(&mut scenes) {}
@@ -204,7 +213,11 @@ impl Case {
             requests: &requests,
             key: outline.key,
         };
-        let States { at_start, boxes, mut labels, has_tags } = self.states(wanted).await?;
+        let States { at_start, boxes, mut labels, has_tags, unexplained } = self.states(wanted).await?;
+        let sources = unexplained.iter().map(|(place, source)| (shown[place], *source));
+        if self.add_sources(scenes, sources.take(MOST_ARROWS.saturating_sub(drawn.len()))) {
+            return Box::pin(self.story(scenes, outline)).await;
+        }
         // Two scenes may count the repeats of one message. The later has seen more.
         for (index, count) in BTreeMap::from_iter(scenes.iter().flat_map(|scene| &scene.repeats)) {
             labels.entry(*index).and_modify(|label| *label = format!("{label} ×{count}"));
@@ -217,6 +230,10 @@ impl Case {
         items.extend(self.sendings(&owners, &labels));
         items.extend(self.outages_of(&servers, first, last, scenes));
         let walls = self.walls(&drawn);
+        for index in walls.iter().filter_map(|wall| wall.catches) {
+            let what = self.quoted(self.tape.messages[index].kind);
+            scenes[owners[&index]].say(say!("The wall goes up only while {what} is on its way.", what));
+        }
         for (place, wall) in walls.iter().enumerate() {
             let steps = [Some(wall.rises), wall.falls.filter(|falls| *falls <= last)].into_iter().flatten();
             items.extend(steps.map(|step| Item { step, scene: scenes.len() - 1, part: Part::Wall(place) }));
@@ -233,6 +250,16 @@ impl Case {
         self.add_sections(&mut story, scenes, items, &Vec::from_iter(drawn), &walls, outline.went_well);
         story.legend = Some(self.legend(&mut story, first..=last, outline.is_partial, has_tags));
         Ok(story)
+    }
+
+    /// Adds these steps to their scenes, each with the message that it handles. Returns whether any is new.
+    fn add_sources(&self, scenes: &mut [Scene], sources: impl Iterator<Item = (usize, Step)>) -> bool {
+        let mut has_grown = false;
+        for (scene, step) in sources {
+            has_grown |= scenes[scene].steps.insert(step);
+            has_grown |= self.tape.event(step).handles.is_some_and(|it| scenes[scene].messages.insert(it));
+        }
+        has_grown
     }
 
     /// The arrivals, the requests and the marks of the scenes.
@@ -314,7 +341,7 @@ impl Case {
 
     /// The walls that stop one of these messages.
     fn walls(&self, drawn: &BTreeSet<MessageIndex>) -> Vec<Wall> {
-        let flights = Vec::from_iter(drawn.iter().map(|index| &self.tape.messages[*index]));
+        let flights = Vec::from_iter(drawn.iter().map(|index| (*index, &self.tape.messages[*index])));
         let walls = fault::scheduled(&*self.run).into_iter().filter_map(|fault| {
             let (FaultKind::Wall(id), Intervention::SetWall(_, links)) =
                 (fault.kind, &self.run.fault_schedule()[fault.start.entry].what)
@@ -323,19 +350,20 @@ impl Case {
             };
             let (rises, falls) =
                 (self.applied_in(fault.start.entry)?, fault.end.and_then(|end| self.applied_in(end.entry)));
-            let across = || flights.iter().filter(|flight| links.contains(&flight.id.link));
+            let across = || flights.iter().filter(|(_, flight)| links.contains(&flight.id.link));
             let stands = |step: Step| rises <= step && falls.is_none_or(|falls| step < falls);
-            let stopped =
-                across().filter(|it| matches!(it.end, End::Stopped(Hindrance::Wall, step) if stands(step)));
+            let stopped = across()
+                .filter(|(_, it)| matches!(it.end, End::Stopped(Hindrance::Wall, step) if stands(step)));
             // A wall that catches a message in flight is drawn from its sending on, unless another has passed since.
-            let sent = stopped.map(|flight| flight.sent).min()?;
+            let (sent, first) = stopped.map(|(index, flight)| (flight.sent, *index)).min()?;
             let has_passed =
-                across().any(|flight| flight.handled_by(rises).is_some_and(|arrived| arrived >= sent));
+                across().any(|(_, flight)| flight.handled_by(rises).is_some_and(|arrived| arrived >= sent));
             Some(Wall {
                 id,
                 links: links.clone(),
                 rises: if has_passed { rises } else { rises.min(sent) },
                 falls,
+                catches: (has_passed && sent < rises).then_some(first),
             })
         });
         walls.collect()
@@ -451,7 +479,7 @@ impl Case {
         let excerpt = match format::grouped(left_out as u64) {
             _ if left_out == 0 => say!("An excerpt of this run.").to_owned(),
             count => say!(
-                "An excerpt of this run: {count, plural, one {# other message is} other {# other messages are}} left out.",
+                "An excerpt of this run: {count, plural, one {# other message is} other {# other messages are}} left out in this period.",
                 count
             ),
         };

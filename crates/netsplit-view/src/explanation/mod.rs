@@ -8,9 +8,10 @@
 //! | messages that did not arrive, and faults | `obstacles` |
 //! | who has held a written value | `copies` |
 //! | the scenes of each subject | `requests`, `discards`, `anomalies`, `properties` |
+//! | why no leader was there, and who has lied | `elections`, `lies` |
 //! | those of a script's property | `scripts` and `deadlines`, with `fields`, `attempts` and `timers` |
 //! | the [causes](netsplit_scenarios::causes) that replays have found, in words | `blame` |
-//! | the labels and the boxes, from a second replay | `states` |
+//! | the labels and the boxes, from a second replay | `states`, with `sources` |
 //! | from scenes to the story of a [diagram](crate::diagram) | `figure`, with `lanes` |
 //!
 //! It knows no protocol. What the messages alone do not show, a protocol states as
@@ -23,15 +24,18 @@ mod case;
 mod copies;
 mod deadlines;
 mod discards;
+mod elections;
 mod fields;
 mod figure;
 mod lanes;
+mod lies;
 mod obstacles;
 mod proof;
 mod properties;
 mod requests;
 mod scene;
 mod scripts;
+mod sources;
 mod states;
 mod subjects;
 mod tape;
@@ -52,6 +56,7 @@ use netsplit_sim::describe::notation::{self, Names};
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::Step;
 use netsplit_sim::run::{Run, Stopped};
+use netsplit_sim::time::SimTime;
 use netsplit_words::say;
 
 use crate::diagram::Story;
@@ -90,7 +95,9 @@ pub struct WhatIf {
 pub struct Sentence {
     /// Its words.
     pub text: String,
-    /// When it is true.
+    /// The time of the first thing that it tells.
+    pub begins: SimTime,
+    /// When all of it is true.
     pub moment: Moment,
 }
 

@@ -16,6 +16,7 @@ use super::scene::Scene;
 use super::tape::{End, Flight, Hindrance, MessageIndex};
 use crate::diagram::story::{Change, TextStyle};
 use crate::diagram::wording;
+use crate::format;
 use crate::text::{intervention_text, sentence};
 
 /// A scene has arrows to so many servers that a message did not reach.
@@ -39,7 +40,7 @@ impl Case {
             if first_to.len() == MOST_RECEIVERS || first_to.contains_key(&flight.to()) {
                 continue;
             }
-            let stoppers = self.stoppers(&faults, flight);
+            let stoppers = self.stoppers(&faults, flight, *period.end());
             let cause = stoppers.iter().copied().find(|entry| !self.harmless.contains(entry));
             if cause.is_some() || stoppers.is_empty() {
                 first_to.insert(flight.to(), *index);
@@ -49,7 +50,7 @@ impl Case {
         }
         let mut scene = Scene::at(first_to.values().map(|index| self.tape.messages[*index].sent).max()?);
         scene.named = named;
-        let mut groups = BTreeMap::<(Hindrance, NodeId, u8), Vec<NodeId>>::new();
+        let mut groups = BTreeMap::<(Hindrance, bool, NodeId, u8), Vec<NodeId>>::new();
         for index in first_to.into_values() {
             let flight = &self.tape.messages[index];
             let hindrance = flight.hindrance(*period.end())?;
@@ -63,23 +64,30 @@ impl Case {
             }
             scene.messages.insert(index);
             scene.missing.insert(index);
-            groups.entry((hindrance, flight.from(), flight.kind)).or_default().push(flight.to());
+            let crashes_later = hindrance == Hindrance::Crash
+                && self.run.status_at(flight.to(), flight.sent).0 != Status::Crashed;
+            groups
+                .entry((hindrance, crashes_later, flight.from(), flight.kind))
+                .or_default()
+                .push(flight.to());
         }
-        for ((hindrance, from, kind), receivers) in groups {
+        for ((hindrance, crashes_later, from, kind), receivers) in groups {
             let what = what.map_or_else(|| self.quoted(kind), str::to_owned);
-            scene.say(hindered(hindrance, &what, from, &receivers));
+            scene.say(hindered(hindrance, crashes_later, &what, from, &receivers));
         }
         Some(scene)
     }
 
-    /// The entries of the fault schedule that have each kept a message from its receiver.
-    fn stoppers(&self, faults: &[Fault<'_>], flight: &Flight) -> Vec<usize> {
-        let End::Stopped(hindrance, step) = flight.end else { return Vec::new() };
+    /// The entries of the fault schedule that have each kept a message from its receiver by a step.
+    fn stoppers(&self, faults: &[Fault<'_>], flight: &Flight, by: Step) -> Vec<usize> {
+        let Some((hindrance, step)) = flight.stop(by) else { return Vec::new() };
         let schedule = self.run.fault_schedule();
-        if hindrance == Hindrance::Loss {
-            return (0..schedule.len())
-                .filter(|it| schedule[*it].what == Intervention::Drop(flight.id))
-                .collect();
+        if matches!(hindrance, Hindrance::Loss | Hindrance::Withheld) {
+            let is_stopper = |entry: &usize| {
+                matches!(schedule[*entry].what, Intervention::Drop(id) | Intervention::Retime(id, _) if id == flight.id)
+                    && self.applied_in(*entry) == Some(step)
+            };
+            return (0..schedule.len()).filter(is_stopper).collect();
         }
         let has_happened = |entry| self.applied_in(entry).is_some_and(|it| it <= step);
         let stops = |fault: &&Fault<'_>| {
@@ -121,11 +129,34 @@ impl Case {
         let heard =
             awaited.iter().rposition(|index| self.tape.messages[*index].handled_by(timeout).is_some());
         let unheard = &awaited[heard.map_or(0, |place| place + 1)..];
-        if let Some(lost) = unheard.iter().find(|index| self.tape.messages[**index].is_blocked()) {
-            return self.missing(&[*lost], self.tape.messages[*lost].sent..=timeout, None);
+        let lost =
+            Vec::from_iter(unheard.iter().copied().filter(|index| self.tape.messages[*index].is_blocked()));
+        // A server that hears nothing may have missed several leaders, of which the last one matters.
+        let reign = |index: &MessageIndex| {
+            self.leads_since(self.tape.messages[*index].from(), self.tape.messages[*index].sent)
+        };
+        let of_last = lost.iter().filter(|index| Some(reign(index)) == lost.last().map(reign));
+        // An arrow that leaves after a wall has risen is drawn against that wall.
+        let is_open = |it: &Flight| self.run.cutting(it.id.link, it.sent).is_empty();
+        if let Some(first) = of_last.min_by_key(|index| is_open(&self.tape.messages[**index])) {
+            return self.missing(&[*first], self.tape.messages[*first].sent..=timeout, None);
         }
         let leader = self.tape.messages[*awaited.last()?].from();
-        self.outages(&BTreeSet::from([leader]), timeout..=timeout).pop()
+        self.outages(&BTreeSet::from([leader]), timeout..=timeout).pop().or_else(|| {
+            let last = *awaited
+                .last()
+                .filter(|_| unheard.is_empty() && self.leads_since(leader, timeout).is_some())?;
+            let Flight { sent, kind, .. } = self.tape.messages[last];
+            let took = format::elapsed(event.time.since(self.tape.event(sent).time));
+            let sentence = say!(
+                "After this {what}, {leader} sends none to {node} for {took}.",
+                what = self.quoted(kind),
+                leader,
+                node,
+                took
+            );
+            Some(Scene { sentences: vec![sentence], messages: [last].into(), ..Scene::at(sent) })
+        })
     }
 
     /// The election that has made a server the leader in this step, after the silence that has led to it.
@@ -164,12 +195,22 @@ impl Case {
             scene.sentences.extend(intervention_text::told_at(&*self.run, fault.start.entry));
             scene.steps.insert(start);
             if let Some((entry, end)) = end.filter(|(_, end)| end <= period.end()) {
-                scene.sentences.extend(intervention_text::told_at(&*self.run, entry));
+                scene.sentences.extend(self.told_end(fault.start.entry, entry));
                 scene.steps.insert(end);
             }
             Some(scene)
         });
         latest(scenes.collect())
+    }
+
+    /// The end of a fault, by its entries. An excerpt has no scale of time, so this says how long a pause has lasted.
+    pub(super) fn told_end(&self, start: usize, end: usize) -> Option<String> {
+        let schedule = self.run.fault_schedule();
+        let took = format::elapsed(schedule[end].at.since(schedule[start].at));
+        match schedule[end].what {
+            Intervention::Resume(server) => Some(say!("{server} resumes {took} later.", server, took)),
+            _ => intervention_text::told_at(&*self.run, end),
+        }
     }
 
     /// The interventions up to the end that pass a test.
@@ -191,7 +232,7 @@ impl Case {
     }
 
     /// The same for one scene, except for the messages that are `drawn` in another.
-    fn tell_tampering(&self, scene: &mut Scene, drawn: &mut BTreeSet<MessageIndex>) {
+    pub(super) fn tell_tampering(&self, scene: &mut Scene, drawn: &mut BTreeSet<MessageIndex>) {
         let own = Vec::from_iter(scene.all_messages().filter(|index| drawn.insert(*index)));
         let told = self.run.fault_schedule().iter().enumerate().filter_map(|(entry, scheduled)| {
             let id = scheduled
@@ -210,9 +251,10 @@ impl Case {
                 Intervention::Duplicate(_) => {
                     Some(say!("{what} from {from} reaches {to} twice.", what, from, to))
                 }
-                Intervention::Retime(_, at) if at > scheduled.at => {
-                    Some(say!("{what} from {from} to {to} is delayed.", what, from, to))
-                }
+                Intervention::Retime(_, at) if !flight.is_blocked() => Some(match at > flight.due {
+                    true => say!("{what} from {from} to {to} is delayed.", what, from, to),
+                    false => say!("{what} from {from} to {to} arrives early.", what, from, to),
+                }),
                 Intervention::Tamper(_, how) => {
                     let how = sentence::tamper_name(&*self.run, how);
                     Some(say!("{what} from {from} to {to} is tampered with: {how}.", what, from, to, how))
@@ -270,10 +312,24 @@ pub(super) fn latest<T>(mut all: Vec<T>) -> Vec<T> {
     all.split_off(all.len().saturating_sub(MOST_FAULTS))
 }
 
-fn hindered(hindrance: Hindrance, what: &str, from: NodeId, receivers: &[NodeId]) -> String {
+/// `crashes_later` means that the receivers were still up when it was sent.
+fn hindered(
+    hindrance: Hindrance,
+    crashes_later: bool,
+    what: &str,
+    from: NodeId,
+    receivers: &[NodeId],
+) -> String {
     let (to, count) = (listed(receivers.iter().copied()), receivers.len());
     match hindrance {
         Hindrance::Wall => say!("The wall stops {what} on its way from {from} to {to}.", what, from, to),
+        Hindrance::Crash if crashes_later => say!(
+            "{to} {count, plural, one {goes} other {go}} down before {what} from {from} arrives.",
+            to,
+            count,
+            what,
+            from
+        ),
         Hindrance::Crash => {
             say!(
                 "{to} {count, plural, one {is} other {are}} down, so {what} from {from} is lost.",
@@ -289,15 +345,7 @@ fn hindered(hindrance: Hindrance, what: &str, from: NodeId, receivers: &[NodeId]
         }
         Hindrance::Loss => say!("The network loses {what} on its way from {from} to {to}.", what, from, to),
         Hindrance::Overload => say!("A full queue at {to} drops {what} from {from}.", to, what, from),
-        Hindrance::Pause => {
-            say!(
-                "{to} {count, plural, one {is} other {are}} paused, so {what} from {from} waits.",
-                to,
-                count,
-                what,
-                from
-            )
-        }
+        Hindrance::Pause => say!("{what} from {from} waits at the paused {to}.", what, from, to),
         Hindrance::Queue => say!("{what} from {from} is still in the queue of {to}.", what, from, to),
         Hindrance::Delay => say!("{what} is still on its way from {from} to {to}.", what, from, to),
     }

@@ -155,12 +155,18 @@ impl Case {
             {
                 return false;
             }
-            // A client that sends its request on has been redirected, and has counted nothing.
-            if node.is_client() && arrived < step && !self.tape.sent_in(arrived..=arrived).is_empty() {
+            // The client of a leader, like one that sends its request on, has only been redirected by earlier answers.
+            let is_redirected = || {
+                self.run.facts().sequences().consensus.is_some()
+                    || !self.tape.sent_in(arrived..=arrived).is_empty()
+            };
+            if node.is_client() && arrived < step && is_redirected() {
                 return false;
             }
             let is_like_trigger = trigger.is_some_and(|trigger| trigger.kind == flight.kind);
-            let is_answer = !node.is_client() && self.tape.question(*index).is_some();
+            // An answer that arrives after the next round has begun was not waited for.
+            let is_in_time = asked.is_none_or(|asked| arrived <= self.tape.decided_in(asked));
+            let is_answer = !node.is_client() && is_in_time && self.tape.question(*index).is_some();
             match reach.request {
                 Some(invoked) if flight.origin == invoked => is_like_trigger || is_answer,
                 Some(_) => is_like_trigger && (flight.origin == origin || is_retry(flight)),

@@ -8,6 +8,7 @@ use netsplit_sim::describe::{Mark, Violation};
 use netsplit_sim::event::EventKind;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::intervention::Intervention;
+use netsplit_sim::note::Note;
 use netsplit_sim::run::Status;
 use netsplit_words::say;
 
@@ -34,7 +35,10 @@ impl Case {
         let (end, title) = (moment.step, properties[usize::from(property)].title);
         let mut outline = Outline { key: self.run.about().key_argument(&note), ..Outline::default() };
         outline.title = say!("Why “{title}” is violated", title);
-        let verdict = self.sentence(&note);
+        let verdict = match self.sentence(&note) {
+            claim if self.run.facts().is_unmet_claim(note.rule) => say!("So this is false: “{claim}”", claim),
+            sentence => sentence,
+        };
         if self.run.map().is_some() {
             self.end = end;
             return Ok(self.faults_before(outline, verdict));
@@ -56,19 +60,7 @@ impl Case {
             };
             outline.is_partial = true;
         } else {
-            for clue in self.run.facts().evidence().conflicts {
-                let earlier = self.tape.notes_in(self.tape.first()..=Step(end.0.saturating_sub(1)));
-                let mut linked = earlier.iter().filter(|(_, earlier)| clue.links(earlier, &note));
-                let Some((step, note)) = (if clue.takes_first { linked.next() } else { linked.next_back() })
-                else {
-                    continue;
-                };
-                let mut scene = self.decision(*step);
-                if self.noted(*step).is_none() {
-                    scene.sentences = vec![self.sentence(note)];
-                }
-                outline.scenes.push(scene);
-            }
+            outline.scenes = self.conflicts(&note, end);
             outline.is_partial = outline.scenes.is_empty() && conclusion.missing.is_empty();
         }
         conclusion.say(verdict);
@@ -79,6 +71,21 @@ impl Case {
         conclusion.marks.extend(culprit.map(|node| (end, node, mark)));
         self.add_faults(&mut outline, conclusion, &named);
         Ok(outline)
+    }
+
+    /// The earlier events that a violation in this step contradicts.
+    pub(super) fn conflicts(&self, violation: &Note, step: Step) -> Vec<Scene> {
+        let earlier = self.tape.notes_in(self.tape.first()..=Step(step.0.saturating_sub(1)));
+        let scenes = self.run.facts().evidence().conflicts.iter().filter_map(|clue| {
+            let mut linked = earlier.iter().filter(|(_, note)| clue.links(note, violation));
+            let (step, note) = if clue.takes_first { linked.next() } else { linked.next_back() }?;
+            let mut scene = self.decision(*step);
+            if self.noted(*step).is_none() {
+                scene.sentences = vec![self.sentence(note)];
+            }
+            Some(scene)
+        });
+        scenes.collect()
     }
 
     /// How the servers have come to lead, or to stand for election.
@@ -212,7 +219,13 @@ impl Case {
             let is_cut = |it: &Flight| it.hindrance(self.end) == Some(Hindrance::Wall);
             lost = self.tape.find(period.clone(), |it| is_cut(it) && servers.contains(&it.from()));
         }
-        let is_drawn = |index| scenes().any(|scene| scene.messages.contains(&index));
+        let way = |index: usize| (self.tape.messages[index].id.link, self.tape.messages[index].kind);
+        // An arrow that counts its repeats stands for them too.
+        let is_drawn = |index| {
+            scenes().any(|scene| {
+                scene.messages.contains(&index) || scene.repeats.keys().any(|it| way(*it) == way(index))
+            })
+        };
         for _ in 0..1 + usize::from(is_script) {
             // What the named servers have missed goes first, and then the latest fault that has cost anything.
             let mut firsts = BTreeMap::new();

@@ -3,16 +3,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_scenarios::assessment::{ValueCopy, missed_write};
-use netsplit_scenarios::causes::Failure;
+use netsplit_scenarios::causes::{Failure, wanted};
+use netsplit_scenarios::edit::code;
 use netsplit_sim::describe::shown_key;
-use netsplit_sim::history::{Function, OpRow, Outcome};
+use netsplit_sim::event::EventKind;
+use netsplit_sim::history::{Function, OpRow, Outcome, Value};
 use netsplit_sim::id::{Link, NodeId, Step};
-use netsplit_sim::run::{Status, Stopped};
+use netsplit_sim::run::{Run, Status, Stopped};
 use netsplit_words::say;
 
 use super::Unexplained;
 use super::case::{Case, listed};
-
 use super::proof::Reach;
 use super::scene::{Outline, Scene};
 use super::tape::{Flight, MessageIndex};
@@ -43,6 +44,7 @@ impl Case {
         }
         let ended = row.returned_by(self.end).map(|(moment, _)| moment.step);
         let (is_served, now) = (self.has_succeeded(row), self.run.now());
+        let wanted = wanted(&*self.run, row);
         if !is_served {
             self.is_about(row, Failure::Unserved);
         }
@@ -65,8 +67,36 @@ impl Case {
                 self.failure(row, &format::elapsed(waited), &copies).await?
             }
         };
+        if matches!(self.failure, Some(Failure::Late(..))) && wanted < row.invoked.time {
+            let (client, took) = (row.client, format::elapsed(row.invoked.time.since(wanted)));
+            let sentence = say!(
+                "{client} has wanted to do so for {took}, but was waiting for its previous request.",
+                client,
+                took
+            );
+            outline.scenes[0].say(sentence);
+            let took = format::elapsed(self.tape.event(self.end_of(row)).time.since(wanted));
+            outline.title = say!("Why {client} waited {took}", client, took);
+        }
+        if self.failure.is_some() {
+            let elections = self.without_leader(row).await?;
+            outline.is_partial &= elections.is_empty();
+            outline.scenes.retain(|scene| !self.repeats_loss(scene, &elections, row));
+            outline.add_before_conclusion(elections);
+        }
         outline.key = Some(row.operation.key);
         Ok(outline)
+    }
+
+    /// Whether a scene only says again that a link is cut, with a message that is not the request's own.
+    fn repeats_loss(&self, scene: &Scene, others: &[Scene], row: &OpRow) -> bool {
+        let is_told = |index: &MessageIndex| {
+            let flight = &self.tape.messages[*index];
+            let mut told = others.iter().flat_map(|other| &other.missing);
+            flight.origin != row.invoked.step
+                && told.any(|it| self.tape.messages[*it].id.link == flight.id.link)
+        };
+        scene.sentences.len() == 1 && !scene.missing.is_empty() && scene.missing.iter().all(is_told)
     }
 
     pub(super) fn has_succeeded(&self, row: &OpRow) -> bool {
@@ -114,7 +144,7 @@ impl Case {
         };
         let (node, others, count) = (round.node, listed(senders(&round.answers)), round.answers.len());
         // Only some servers of a leaderless store hold a key, and its coordinator need not be among them.
-        if self.run.facts().has_leaders() && !self.run.facts().has_cluster_leader() {
+        if self.is_leaderless() {
             return say!("{node} waits only for {others}, and then answers.", node, others);
         }
         let (count, all) = (count + 1, self.run.topology().servers);
@@ -132,7 +162,7 @@ impl Case {
         self.own_messages(row, self.end_of(row), |flight| flight.from() == row.client)
     }
 
-    fn end_of(&self, row: &OpRow) -> Step {
+    pub(super) fn end_of(&self, row: &OpRow) -> Step {
         row.returned_by(self.end).map_or(self.end, |(moment, _)| moment.step)
     }
 
@@ -152,9 +182,10 @@ impl Case {
         match operation.function {
             Function::Read if answers::has_one_key(&*self.run) => say!("{client} reads.", client),
             Function::Read => say!("{client} reads {key}.", client, key = shown_key(operation.key)),
-            Function::Write if !operation.is_delete() => {
-                say!("{client} writes {value}.", client, value = self.value(row))
+            Function::Write if operation.is_delete() => {
+                say!("{client} deletes {key}.", client, key = shown_key(operation.key))
             }
+            Function::Write => say!("{client} writes {value}.", client, value = self.value(row)),
             _ => say!("{client} requests {what}.", client, what = intervention_text::asked(operation)),
         }
     }
@@ -170,7 +201,12 @@ impl Case {
     }
 
     pub(super) fn gets(&self, row: &OpRow) -> String {
-        say!("{client} gets {answer}.", client = row.client, answer = self.result(row))
+        match row.returned_by(self.end) {
+            Some((_, Outcome::Ok(Value::Absent))) if row.operation.is_read() => {
+                say!("{client} finds no value.", client = row.client)
+            }
+            _ => say!("{client} gets {answer}.", client = row.client, answer = self.result(row)),
+        }
     }
 
     /// A whole request in one scene, as one of several.
@@ -187,6 +223,11 @@ impl Case {
             _ => say!("It has no answer, so this may or may not have taken effect.").to_owned(),
         });
         scene
+    }
+
+    /// The server that works on a request, unless none has got it.
+    pub(super) fn worker(&self, row: &OpRow) -> Option<NodeId> {
+        self.asking(row).1
     }
 
     /// The scene in which a request reaches the server that works on it, and that server.
@@ -228,7 +269,12 @@ impl Case {
             Scene { requests: std::mem::take(&mut scene.requests), ..Scene::at(row.invoked.step) };
         asking.say(self.asks(row));
         let attempt = scene.messages.iter().copied().find(|it| self.tape.messages[*it].from() == row.client);
-        let election = self.leads_since(server, answered).filter(|elected| *elected > row.invoked.step);
+        // In some protocols every server answers, and not only the leader.
+        let reigns = self.run.topology().servers().filter_map(|other| self.leads_since(other, answered));
+        let election = self
+            .leads_since(server, answered)
+            .or_else(|| reigns.max())
+            .filter(|elected| *elected > row.invoked.step);
         let mut delays =
             Vec::from_iter(self.lost_attempts(row).into_iter().chain(election.map(|it| self.election(it))));
         let title = if delays.is_empty() {
@@ -257,6 +303,12 @@ impl Case {
             None => None,
         };
         let mut obstacle = obstacle.or_else(|| self.lost_attempts(row));
+        if let Some(scene) = obstacle.as_mut().filter(|_| worker.is_none()) {
+            scene.sentences.extend(self.other_servers(row, end).await?);
+        }
+        self.go(end).await?;
+        let limit = self.run.state_facts().reached_limit().filter(|_| obstacle.is_none());
+        let mut obstacle = obstacle.or(limit.map(|limit| Scene { sentences: vec![limit], ..Scene::at(end) }));
         let discarded = copies.first().filter(|first| first.destroyed.is_some());
         if discarded.is_some() {
             self.tell_copies(&self.value(row), copies, &mut asking, &mut obstacle);
@@ -264,7 +316,7 @@ impl Case {
         let mut scenes = vec![asking];
         // What has only made a request slow need not be what has made it fail.
         let is_partial = obstacle.is_none() && row.returned_by(self.end).is_some();
-        scenes.extend(obstacle.or_else(|| self.slowness(row)));
+        scenes.extend(obstacle.or_else(|| self.slow_disks(row)).or_else(|| self.slowness(row)));
         let mut ending = Scene::at(end);
         let answer = self.tape.event(end).handles.filter(|_| row.returned_by(self.end).is_some());
         if let Some(answer) = answer {
@@ -279,6 +331,10 @@ impl Case {
             Some((_, Outcome::Fail)) => {
                 (say!("Why {client} was refused", client), say!("{client} is refused.", client))
             }
+            Some(_) if answer.is_some() => (
+                say!("Why {client} got no result", client),
+                say!("{client} is told only that the outcome is unknown.", client),
+            ),
             Some(_) => (
                 say!("Why {client} got no answer", client),
                 say!("{client} gives up after {waited}.", client, waited),
@@ -293,6 +349,48 @@ impl Case {
             scenes.extend(self.replacing_leader(row, first).into_iter().chain([discard]));
         }
         Ok(Outline { title, scenes, is_partial, ..Outline::default() })
+    }
+
+    /// What the running servers can do after a step, for a request that has only tried those that are not running.
+    async fn other_servers(&mut self, row: &OpRow, step: Step) -> Result<Vec<String>, Stopped> {
+        self.go(step).await?;
+        let running_at = |run: &dyn Run, step| {
+            BTreeSet::from_iter(
+                run.topology().servers().filter(|id| run.status_at(*id, step).0 == Status::Up),
+            )
+        };
+        let running = running_at(&*self.run, step);
+        let is_part = (1..self.run.topology().servers.into()).contains(&running.len());
+        if !is_part || !self.run.walls().is_empty() || code::is_script(&*self.run) {
+            return Ok(Vec::new());
+        }
+        let (count, servers) = (running.len(), listed(running.iter().copied()));
+        let has_asked = self.attempts(row).iter().any(|it| running.contains(&self.tape.messages[*it].to()));
+        let enough = match self.run.state_facts().side(&running).able {
+            true if has_asked => {
+                say!("{servers} {count, plural, one {is} other {are}} enough to go on.", servers, count)
+            }
+            true => say!(
+                "{servers} {count, plural, one {is} other {are}} enough to go on, but {client} does not turn to {count, plural, one {it} other {them}}.",
+                servers,
+                count,
+                client = row.client
+            ),
+            false => say!(
+                "Only {servers} {count, plural, one {is} other {are}} left, which is too few to go on.",
+                servers,
+                count
+            ),
+        };
+        self.go(self.end).await?;
+        let mut later =
+            self.run.history().iter().filter(|it| it.client != row.client && it.invoked > row.invoked);
+        let served = later.find(|it| self.has_succeeded(it));
+        let served = served.filter(|it| running_at(&*self.run, self.end_of(it)) == running);
+        Ok([enough]
+            .into_iter()
+            .chain(served.map(|it| say!("{client} is still served.", client = it.client)))
+            .collect())
     }
 
     /// What has kept a server from serving a request by a step: the messages that it has lost, and whom it can reach.
@@ -319,9 +417,47 @@ impl Case {
         match stopped {
             Some(stopped) => scene.append(stopped),
             None if scene.missing.is_empty() && !self.harmless.is_empty() => {}
-            None => scene.sentences.extend(self.reach_of(server, end).await?),
+            None => {
+                scene.sentences.extend(self.reach_of(server, end).await?);
+                scene
+                    .sentences
+                    .extend(self.last_count(row, server, end).filter(|_| !scene.missing.is_empty()));
+            }
         }
         Ok(Some(scene).filter(|scene| !scene.sentences.is_empty()))
+    }
+
+    /// How many answers the coordinator of a leaderless store has, in the words of its last count.
+    fn last_count(&self, row: &OpRow, server: NodeId, by: Step) -> Option<String> {
+        let answers = self.own_messages(row, by, |it| it.to() == server && it.is_between_servers());
+        let answers =
+            answers.into_iter().filter(|it| self.is_leaderless() && self.tape.question(*it).is_some());
+        let last = answers.filter_map(|it| self.tape.messages[it].handled_by(by)).max()?;
+        self.tape.notes_in(last..=last).first().map(|(_, note)| self.sentence(note))
+    }
+
+    fn is_leaderless(&self) -> bool {
+        self.run.facts().has_leaders() && !self.run.facts().has_cluster_leader()
+    }
+
+    /// The servers whose disks have finished syncing a request only after its end.
+    fn slow_disks(&self, row: &OpRow) -> Option<Scene> {
+        let end = self.end_of(row);
+        let late = (end.0..=self.end.0).map(Step).filter_map(|step| {
+            let (event, written) = (self.tape.event(step), self.tape.decided_in(step));
+            let is_sync = matches!(event.kind, Some(EventKind::Durable { .. }));
+            (is_sync && event.origin == row.invoked.step && written < end).then_some((event.node?, written))
+        });
+        let late = BTreeMap::from_iter(late);
+        let mut scene = Scene::at(*late.values().max()?);
+        scene.messages.extend(self.failed_round(row, end));
+        let (count, servers) = (late.len(), listed(late.into_keys()));
+        scene.say(say!(
+            "{servers} {count, plural, one {waits for its disk, which syncs} other {wait for their disks, which sync}} too late.",
+            servers,
+            count
+        ));
+        Some(scene)
     }
 
     /// The last message of a request that had not been handled when it ended.
@@ -368,18 +504,19 @@ impl Case {
             return Ok(None);
         }
         let facts = run.state_facts().side(&side);
-        let ability = facts.text();
+        // What a side of a leaderless store can do depends on the key and the request.
+        let ability = if self.is_leaderless() { String::new() } else { format!(" ({})", facts.text()) };
         side.remove(&server);
         let others = || run.topology().servers().filter(|it| *it != server && run.status(*it) == Status::Up);
         let is_open = |link| !run.is_cut(link);
         Ok(match side.len() {
             0 if others().any(|other| is_open(Link::new(server, other))) => {
-                Some(say!("{server} can send, but gets no reply ({ability}).", server, ability))
+                Some(say!("{server} can send, but gets no reply.", server))
             }
-            0 => Some(say!("{server} can reach no other server ({ability}).", server, ability)),
+            0 => Some(say!("{server} can reach no other server{ability}.", server, ability)),
             _ if facts.able => None,
             _ => Some(say!(
-                "{server} can reach only {others} ({ability}).",
+                "{server} can reach only {others}{ability}.",
                 server,
                 others = listed(side),
                 ability

@@ -34,6 +34,8 @@ pub(super) struct Scene {
     pub(super) sentences: Vec<String>,
     /// The step at which it is true. Scenes are in the order of these.
     pub(super) at: Step,
+    /// The step of its first sentence, if later ones have been added.
+    pub(super) begins: Option<Step>,
     /// The entries of the fault schedule that its sentences name.
     pub(super) named: Vec<usize>,
     /// The steps after which a server's state is shown.
@@ -82,6 +84,7 @@ impl Scene {
 
     /// Continues it with a later scene.
     pub(super) fn append(&mut self, mut later: Self) {
+        self.begins = if self.sentences.is_empty() { later.begins } else { self.begins.or(Some(self.at)) };
         later.sentences.into_iter().for_each(|sentence| self.say(sentence));
         self.at = self.at.max(later.at);
         self.named.append(&mut later.named);

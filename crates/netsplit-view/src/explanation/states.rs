@@ -7,7 +7,7 @@ use netsplit_sim::describe::display::MessageLabel;
 use netsplit_sim::event::{Fate, Sent};
 use netsplit_sim::history::OpRow;
 use netsplit_sim::id::{MessageId, NodeId, Step};
-use netsplit_sim::run::{Status, Stopped};
+use netsplit_sim::run::{Run, Status, Stopped};
 use netsplit_sim::time::SimTime;
 
 use super::case::Case;
@@ -41,10 +41,12 @@ pub(super) struct States {
     pub(super) labels: BTreeMap<MessageIndex, String>,
     /// Whether a value in a box has a tag.
     pub(super) has_tags: bool,
+    /// The boxes whose data has come without an arrow, each with the step that has brought it.
+    pub(super) unexplained: Vec<((Step, NodeId), Step)>,
 }
 
 /// What a lane has shown so far.
-struct Lane {
+pub(super) struct Lane {
     shown: Shown,
     /// What it holds under the key of the explanation, and the tag of that.
     value: Option<(Vec<i64>, Option<String>)>,
@@ -52,6 +54,10 @@ struct Lane {
 }
 
 impl Lane {
+    pub(super) fn new(run: &dyn Run, server: NodeId) -> Self {
+        Self { shown: Shown::before_excerpt(run, server), value: None, last_write: None }
+    }
+
     /// Reduces a log to its last write, since a request concerns no other entry. Returns whether the box says anything.
     fn keeps_only_news(&mut self, change: &mut Change) -> bool {
         let Change::Shows(Aspect::Log, cells) = change else { return true };
@@ -79,8 +85,7 @@ impl Case {
         self.go(wanted.start).await?;
         let mut lanes = BTreeMap::new();
         for &server in wanted.servers {
-            let mut lane =
-                Lane { shown: Shown::before_excerpt(&*self.run, server), value: None, last_write: None };
+            let mut lane = Lane::new(&*self.run, server);
             let boxes = self.boxes(server, &mut lane, wanted.key, &colours);
             states.at_start.extend(boxes.into_iter().map(|change| (server, change)));
             lanes.insert(server, lane);
@@ -99,10 +104,27 @@ impl Case {
             }
         }
         states.has_tags = lanes.values().any(|lane| matches!(lane.value, Some((_, Some(_)))));
+        self.find_sources(&mut states, &wanted).await?;
         Ok(states)
     }
 
-    fn boxes(
+    async fn find_sources(&mut self, states: &mut States, wanted: &Wanted<'_>) -> Result<(), Stopped> {
+        for (step, server, change) in std::mem::take(&mut states.boxes) {
+            if let Change::Shows(aspect @ (Aspect::Values | Aspect::Log), _) = change {
+                let earlier = wanted.steps.range(..(step, server)).rfind(|(_, other)| *other == server);
+                let since = earlier.map_or(wanted.start, |(since, _)| *since);
+                match self.undrawn_source(server, [since, step], wanted.key, wanted.messages).await? {
+                    // A request concerns no entry that its arrows do not carry.
+                    Some(_) if aspect == Aspect::Log && wanted.key.is_some() => continue,
+                    source => states.unexplained.extend(source.map(|source| ((step, server), source))),
+                }
+            }
+            states.boxes.push((step, server, change));
+        }
+        Ok(())
+    }
+
+    pub(super) fn boxes(
         &self,
         server: NodeId,
         lane: &mut Lane,
@@ -158,7 +180,7 @@ impl Case {
     }
 
     /// The label of a message that the step at the cursor has sent.
-    fn label(&self, index: MessageIndex, key: Option<u32>) -> String {
+    pub(super) fn label(&self, index: MessageIndex, key: Option<u32>) -> String {
         let flight = &self.tape.messages[index];
         let id = MessageId { copy: 0, ..flight.id };
         let quote = self.run.message(id).filter(|_| code::is_script(&*self.run)).map(|message| message.title);

@@ -52,9 +52,11 @@ pub(super) struct Flight {
     /// The step that has decided to send it. It leaves later if it has to wait for the disk.
     pub(super) decided: Step,
     pub(super) origin: Step,
+    /// When it would have arrived, had nothing been done to it.
+    pub(super) due: SimTime,
     pub(super) end: End,
-    /// The step in which it has entered its receiver's queue.
-    queued: Option<Step>,
+    /// Why it has had to wait at its receiver, and since which step.
+    waited: Option<(Hindrance, Step)>,
 }
 
 /// What has become of a message by the end of the tape.
@@ -101,11 +103,15 @@ impl Flight {
 
     /// Why it has not been handled by a step.
     pub(super) fn hindrance(&self, by: Step) -> Option<Hindrance> {
+        let hindrance = self.stop(by).map_or(Hindrance::Delay, |(hindrance, _)| hindrance);
+        self.handled_by(by).is_none().then_some(hindrance)
+    }
+
+    /// What has stopped it for good, or has made it wait by a step, and since when.
+    pub(super) fn stop(&self, by: Step) -> Option<(Hindrance, Step)> {
         match self.end {
-            End::Stopped(hindrance, _) if hindrance != Hindrance::Delay => Some(hindrance),
-            End::Handled(step) if step <= by => None,
-            _ if self.queued.is_some_and(|queued| queued <= by) => Some(Hindrance::Queue),
-            _ => Some(Hindrance::Delay),
+            End::Stopped(hindrance, step) if hindrance != Hindrance::Delay => Some((hindrance, step)),
+            _ => self.waited.filter(|(_, since)| *since <= by),
         }
     }
 
@@ -156,15 +162,24 @@ impl Tape {
         self.notes.extend(run.notes(step).iter().map(|note| (step, *note)));
     }
 
-    fn flight(&self, &Journey { id, kind, sent, .. }: &Journey) -> Flight {
+    fn flight(&self, &Journey { id, kind, sent, arrives: due, .. }: &Journey) -> Flight {
         let end = End::Stopped(Hindrance::Delay, sent.step);
         let original =
             self.journeys.position(MessageId { copy: 0, ..id }).and_then(|it| self.messages.get(it));
         if let Some(original) = original {
-            return Flight { id, end, queued: None, ..*original };
+            return Flight { id, due, end, waited: None, ..*original };
         }
         let decided = self.decision_to_send(id.link, sent.step);
-        Flight { id, kind, sent: sent.step, decided, origin: self.event(decided).origin, end, queued: None }
+        Flight {
+            id,
+            kind,
+            sent: sent.step,
+            decided,
+            origin: self.event(decided).origin,
+            due,
+            end,
+            waited: None,
+        }
     }
 
     /// Finds the reason for what this step has done to a message.
@@ -190,8 +205,10 @@ impl Tape {
         };
         let flight = &mut self.messages[index];
         flight.end = hindrance.map_or(End::Handled(step), |hindrance| End::Stopped(hindrance, step));
-        if matches!(ending, Ending::Arrived(_, Arrival::Queued)) {
-            flight.queued = Some(step);
+        match ending {
+            Ending::Arrived(_, Arrival::Queued) => flight.waited = Some((Hindrance::Queue, step)),
+            Ending::Arrived(_, Arrival::Waits) => flight.waited = Some((Hindrance::Pause, step)),
+            _ => {}
         }
     }
 

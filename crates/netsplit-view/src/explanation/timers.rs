@@ -1,4 +1,4 @@
-//! A timer that is set for longer each time.
+//! Timers that matter: one that runs out because a message is lost, and one that is set for longer each time.
 
 use netsplit_sim::event::EventKind;
 use netsplit_sim::id::Step;
@@ -17,6 +17,21 @@ const LEAST_ROUNDS: usize = 4;
 const LEAST_FACTOR: u64 = 4;
 
 impl Case {
+    /// Begins a scene with the timer that has set it off, if its server has missed a message while it ran.
+    pub(super) fn add_timeout(&self, scene: &mut Scene) {
+        let step = self.tape.event(scene.at).origin;
+        let event = self.tape.event(step);
+        let Some(EventKind::Timer { node, .. }) = event.kind else { return };
+        let missed =
+            self.tape.find(event.cause.unwrap_or_default()..=step, |it| it.to() == node && it.is_blocked());
+        if let Some(timeout) =
+            self.trigger(step).filter(|it| !missed.is_empty() && !scene.sentences.contains(it))
+        {
+            scene.sentences.insert(0, timeout);
+            scene.marks.push((step, node, Change::Mark(TextStyle::Note.of(say!("timeout")))));
+        }
+    }
+
     /// The earlier rounds of the timer that runs out in a step, if each was longer than the one before.
     pub(super) async fn growing_timer(&mut self, step: Step) -> Result<Option<Scene>, Stopped> {
         let kind = self.tape.event(step).kind;

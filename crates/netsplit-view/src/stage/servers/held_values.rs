@@ -75,6 +75,7 @@ fn has_one_key(run: &dyn Run) -> bool {
 }
 
 /// The colours that values have unless older ones have taken them.
+#[derive(Default)]
 pub(crate) struct ValueColours(Vec<(Value, usize)>);
 
 impl ValueColours {

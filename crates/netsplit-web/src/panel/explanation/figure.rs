@@ -88,7 +88,7 @@ pub(super) fn sentences(app: &AppHandle, explanation: &Explanation) -> Html {
         html! {
             <li>
                 <button type="button" onclick={app.sends(Msg::SeekStep(sentence.moment.step))}>
-                    <span class="soft mono">{ format::time(sentence.moment.time) }</span>
+                    <span class="soft mono">{ format::time(sentence.begins) }</span>
                     <span>{ &sentence.text }</span>
                 </button>
             </li>
