@@ -49,6 +49,7 @@ pub(super) fn answer(run: &dyn Run, scenario: &Scenario) -> (Requests, Option<An
     point_to_longest(&mut verdict, run, all);
     let was_unavailable = verdict.status == Status::Degraded && all.longest().is_some();
     verdict.subject = (verdict.status == Status::Failed || was_unavailable).then_some(Subject::Outage);
+    verdict.explanation.extend(run.state_facts().reached_limit());
     if requests.timed_out > 0 {
         verdict
             .explanation

@@ -2,7 +2,7 @@
 
 use netsplit_scenarios::measure::{Measurements, Period, Selection};
 use netsplit_sim::availability::Service;
-use netsplit_sim::describe::graph::{JobCounts, MapRun};
+use netsplit_sim::describe::graph::{Activity, Graph, JobCounts, MapRun};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 use netsplit_words::say;
@@ -32,6 +32,7 @@ pub(super) fn extend(answer: &mut Answer, run: &dyn Run, measurements: &Measurem
         verdict.title = say!("Unavailable: {names}", names);
     }
     if verdict.status <= Status::Degraded {
+        verdict.explanation.splice(..0, failing_part(&graph, &map.activity()));
         verdict.explanation.extend(graph::weaknesses(run));
     }
     if let Some(jobs) = jobs(map, run.now()) {
@@ -40,6 +41,33 @@ pub(super) fn extend(answer: &mut Answer, run: &dyn Run, measurements: &Measurem
         }
         answer.findings.push(jobs);
     }
+}
+
+/// Where requests fail at the moment: the last call on the way along those that fail most, and the queue behind it.
+fn failing_part(graph: &Graph, activity: &Activity) -> Vec<String> {
+    let failing = || graph.edges.iter().zip(&activity.edges).filter(|(_, flow)| flow.errors > 0.0);
+    let worst_from = |is_caller: &dyn Fn(usize) -> bool| {
+        failing()
+            .filter(|(edge, _)| is_caller(edge.from))
+            .max_by(|(_, one), (_, other)| one.errors.total_cmp(&other.errors))
+    };
+    let first = worst_from(&|group| graph.groups[group].members.iter().any(|id| id.is_client()));
+    // Edges may form a cycle.
+    let way = std::iter::successors(first, |(edge, _)| worst_from(&|group| group == edge.to))
+        .take(graph.edges.len());
+    let Some((edge, flow)) = way.last() else { return Vec::new() };
+    let (caller, part) = (&graph.groups[edge.from].name, &graph.groups[edge.to]);
+    let members = part.members.iter().filter_map(|id| activity.servers.get(usize::from(id.index())));
+    let count: u64 = members.map(|it| u64::from(it.now.queue)).sum();
+    let (part, rate) = (&part.name, format::rate_text(flow.errors.into()));
+    let fails = say!("Requests fail at {part}: {rate} of the calls from {caller}.", part, rate, caller);
+    let waits = (count > 0).then(|| {
+        say!(
+            "{count, plural, one {# request waits} other {# requests wait}} in its queue.",
+            count = format::grouped(count)
+        )
+    });
+    [fails].into_iter().chain(waits).collect()
 }
 
 fn jobs(map: &dyn MapRun, now: SimTime) -> Option<Finding> {

@@ -25,10 +25,8 @@ pub use consistency::HistoryCheck;
 pub use requests::Requests;
 
 pub use crate::finding::{Finding, Status};
-
 use crate::history::checked::CheckedHistory;
 use crate::history::claims::Standing;
-
 use crate::text::leadership::in_charge;
 
 /// What has happened in a run up to its cursor.

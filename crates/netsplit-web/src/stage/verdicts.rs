@@ -8,7 +8,7 @@ use yew::prelude::{Html, html};
 
 use crate::state::model::Model;
 use crate::state::model::ui::history_view::HistoryViewChange;
-use crate::state::msg::Msg;
+use crate::state::msg::{Msg, Panel};
 use crate::state::stage_contract::{AppHandle, Side};
 
 /// Renders the verdicts as list items.
@@ -100,7 +100,11 @@ impl Proof<'_> {
 
     fn row(&self, finding: &Finding) -> Html {
         let has_history = self.app.read(|model| model.sequence().is_none());
+        let has_traces = self.app.read(|model| model.shown_panels().has(Panel::Traces));
         let target = match (finding.is_in_history && has_history, finding.moment) {
+            (false, Some(first)) if self.is_availability && has_traces => {
+                Some((say!("Show the trace of its first request"), Msg::ShowTrace(first.step)))
+            }
             (true, Some(first)) if self.is_availability => {
                 Some((say!("Go to its first request"), Msg::History(HistoryViewChange::Request(first))))
             }

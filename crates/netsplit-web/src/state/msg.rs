@@ -140,6 +140,8 @@ pub enum Msg {
     MoveNode(NodeId, Point, StageSize),
     /// Selects, or deselects.
     Select(Option<Selection>),
+    /// Shows the trace of the request that was invoked in this step.
+    ShowTrace(Step),
     /// Selects another tool.
     Tool(Tool),
     /// Opens a dialog.

@@ -47,6 +47,8 @@ pub struct Answers {
     routes: Vec<String>,
     weaknesses: Vec<String>,
     shortfalls: Vec<String>,
+    /// The setting that keeps requests waiting, if any.
+    reached_limit: Option<String>,
     now: SimTime,
     is_at_end: bool,
 }
@@ -62,6 +64,7 @@ impl Answers {
             measurements,
             regions,
             topology: run.topology(),
+            reached_limit: run.state_facts().reached_limit(),
             client_names: run.topology().clients().map(|id| (id, format!("{id:#}"))).collect(),
             routes: run
                 .map()

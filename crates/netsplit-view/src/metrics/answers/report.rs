@@ -174,7 +174,7 @@ impl Answers {
             )
         });
         let shortfalls = report.shortfalls.iter().map(|clause| format::capital(clause) + ".");
-        shortfalls.chain(shed).chain(stopped).collect()
+        shortfalls.chain(self.reached_limit.clone()).chain(shed).chain(stopped).collect()
     }
 
     /// What the figures cover.

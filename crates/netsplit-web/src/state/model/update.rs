@@ -153,6 +153,7 @@ impl Model {
             Msg::TogglePlay | Msg::Pause => self.rest(),
             Msg::Intervene { what, sketch } => self.intervene(what, sketch),
             Msg::Select(selection) => self.ui.show(|ui| ui.select(selection)),
+
             Msg::OpenDialog(Dialog::Sites(item)) => self.open_sites(item, Origin::Inside),
             Msg::OpenDialog(dialog) => self.open_dialog(dialog),
             Msg::CloseDialog => self.close_dialog(),
@@ -240,6 +241,10 @@ impl Model {
             Msg::EndComparison => self.end_comparison(),
             Msg::TakeUp(side) => self.take_up(side),
             Msg::OnlyHere(only_here) => self.keep_here(only_here),
+            Msg::ShowTrace(invoked) => self.ui.show(|ui| {
+                ui.selection = Some(Selection::Operation(invoked));
+                ui.open(Panel::Traces);
+            }),
             Msg::Tool(tool) => self.ui.show(|ui| ui.tool = tool),
             Msg::Popover(popover) => self.ui.show(|ui| ui.popover = popover),
             Msg::Zoom(window) => self.ui.show(|ui| ui.zoom = window),
