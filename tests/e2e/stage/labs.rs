@@ -203,12 +203,12 @@ async fn the_links_of_the_demo_act_on_its_figures() {
     tell("labs-driven", async |story| {
         let page = demo(story).await;
         for (link, lab, says) in [
-            ("cut the network", "cap", "c1 reaches 1 of 3 servers: too few"),
+            ("cut the network", "cap", "Alice reaches 1 of 3 servers: too few"),
             ("let every server answer", "cap", "but a stale one"),
             ("Remove the wall", "cap", "again"),
-            ("Cut off one replica", "dial", "c1 reaches 1 of 3 servers: too few"),
+            ("Cut off one replica", "dial", "Alice reaches 1 of 3 servers: too few"),
             ("Set R to 1", "dial", "and cannot write"),
-            ("Cut off the leader", "leader", "c2 reaches 1 of 5 servers: too few"),
+            ("Cut off the leader", "leader", "Bob reaches 1 of 5 servers: too few"),
         ] {
             let link = format!("named('a.do', /^{link}$/)");
             page.script(&format!("{link}.scrollIntoView({{ block: 'center', behavior: 'instant' }});")).await;

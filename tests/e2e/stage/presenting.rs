@@ -26,7 +26,7 @@ async fn a_presentation_is_large_and_follows_the_pointer_and_the_remote() {
         let (from, to) = page.stroke_round(&["n2", "c2"]).await;
         page.drag(from, to).await;
         page.let_go().await;
-        page.until("the wall is where it was drawn", "/n2, c2( \\||$)/.test(walls()[0])").await;
+        page.until("the wall is where it was drawn", "/n2, Bob( \\||$)/.test(walls()[0])").await;
         page.picture("presenting").await;
 
         let before = page.leader().await.term();

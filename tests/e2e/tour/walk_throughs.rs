@@ -79,7 +79,7 @@ async fn a_learner_partitions_three_systems() {
 async fn cap_theorem(reader @ Reader { page, .. }: &Reader) {
     reader.open_lab("CAP", "CAP lab").await;
     reader.drop_wall("n3", BESIDE).await;
-    reader.find("Unavailable for c1").await;
+    reader.find("Unavailable for Alice").await;
     reader.press("AP").await;
     reader.find("Not consistent").await;
     page.click("button(/^Take away the wall/)").await;
@@ -90,7 +90,7 @@ async fn cap_theorem(reader @ Reader { page, .. }: &Reader) {
 async fn quorums(reader @ Reader { page, .. }: &Reader) {
     reader.open_lab("Quorums", "Quorum lab").await;
     reader.drop_wall("n3", BESIDE).await;
-    reader.find("Unavailable for c1").await;
+    reader.find("Unavailable for Alice").await;
     page.look("named('select', /^R/).focus()").await;
     page.type_text("1").await;
     reader.find("Not consistent").await;
@@ -103,7 +103,7 @@ async fn raft(reader @ Reader { page, .. }: &Reader) {
     let old = page.leader().await;
     reader.drop_wall("n2", -BESIDE).await;
     page.leader_after(old.term(), &["n2"]).await;
-    reader.find("Unavailable for c2").await;
+    reader.find("Unavailable for Bob").await;
     page.pause().await;
     assert!(page.person("n2").await.leads());
     screenshot(page, "raft-lab.png").await;

@@ -35,7 +35,7 @@ async fn in_the_cap_lab() {
             frames.push(pixels(&page).await);
         }
         page.let_go().await;
-        record_verdict(&page, "Unavailable for c1", &mut frames).await;
+        record_verdict(&page, "Unavailable for Alice", &mut frames).await;
         page.click("button(/^AP/)").await;
         record_verdict(&page, "Not consistent", &mut frames).await;
         keep("cap-lab.gif", &animated(&frames));

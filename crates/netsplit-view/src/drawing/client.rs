@@ -5,13 +5,18 @@ use std::f64::consts::TAU;
 use crate::geometry::Point;
 use crate::stage::layout::Sizes;
 use crate::stage::node_labels::Label;
-use crate::stage::node_picture::{Answer, ClientPicture};
+use crate::stage::node_picture::{Answer, ClientPicture, SMALL_NAME};
 use crate::stage::words_place::LINE;
 
 use super::Content;
 use super::node::{arc, baseline};
 use super::words::words;
 use crate::svg::element::element;
+use crate::svg::measure::{self, Weight};
+use crate::tokens;
+
+/// The room between a name and the middle of the outline, which is thick while the client waits.
+const PADDING: f64 = 2.5;
 
 /// The client's outline and name.
 pub fn face(picture: &ClientPicture, sizes: &Sizes) -> Vec<Content> {
@@ -26,8 +31,20 @@ pub fn face(picture: &ClientPicture, sizes: &Sizes) -> Vec<Content> {
         "height" = half * 2.0,
         "rx" = half * 0.55,
     );
-    let name = element!("text", "class" = [Some("node-name"), small], "y" = baseline(sizes));
+    let condensed = condensing(&picture.name, if small.is_some() { SMALL_NAME } else { tokens::NAME }, half);
+    let name = element!(
+        "text",
+        "class" = [Some("node-name"), small],
+        "y" = baseline(sizes),
+        "transform" = condensed
+    );
     vec![body.into(), name.words(picture.name.clone()).into()]
+}
+
+/// Narrows a name that would touch the outline, such as `Alice` on a phone.
+fn condensing(name: &str, size: f64, half: f64) -> Option<String> {
+    let share = 2.0 * (half - PADDING) / measure::ample_width(name, size, Weight::Strong);
+    (share < 1.0).then(|| format!("scale({}e-2 1)", (100.0 * share) as u32))
 }
 
 /// The outlines behind the face of a client that is drawn as a group.

@@ -84,7 +84,7 @@ pub fn messages(run: &dyn Run) -> Vec<MessageText> {
         } else {
             say!("{title}, from {from} to {to}, {fate}", title, from, to, fate)
         };
-        MessageText { id: flight.id, text: text }
+        MessageText { id: flight.id, text }
     });
     words.collect()
 }
@@ -109,7 +109,7 @@ pub fn narration(run: &dyn Run, since: Step) -> Option<Narration> {
             Some(how) => say!("“{title}” is violated: {how}", title, how),
             None => say!("“{title}” is violated.", title),
         };
-        return Some(Narration { text: text, urgent: true });
+        return Some(Narration { text, urgent: true });
     }
     let headline = sentence::headline(run).filter(|headline| headline.step > since)?;
     let mut text = headline.text;

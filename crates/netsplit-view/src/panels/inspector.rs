@@ -168,12 +168,16 @@ fn node(run: &dyn Run, id: NodeId, before: Option<&NodeView>) -> Inspector {
             .push(plain(say!("workers"), say!("{busy} of {all} busy", busy = load.busy, all = load.workers)));
         fields.push(plain(say!("queue"), messages(load.waiting as usize)));
     }
+    // No file knows the name of a lab's client, so its id must be somewhere.
+    let name = match format!("{id:#}") {
+        name if run.extension().lab.is_some() && name != id.to_string() => format!("{name} ({id})"),
+        name => name,
+    };
     Inspector {
-        title: if status == Status::Up {
-            format!("{id:#}, {role}")
-        } else {
-            format!("{id:#}, {}", node_picture::status_text(status))
-        },
+        title: format!(
+            "{name}, {}",
+            if status == Status::Up { role } else { node_picture::status_text(status) }
+        ),
         subtitle: view.badge,
         fields,
         tables: view.panels.into_iter().filter_map(table).collect(),

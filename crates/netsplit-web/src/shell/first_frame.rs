@@ -6,6 +6,7 @@ use std::fmt::Write;
 use expect_test::expect_file;
 use netsplit_scenarios::gallery::labs::LABS;
 use netsplit_scenarios::gallery::{self, GalleryItem};
+use netsplit_sim::describe::node_names;
 use netsplit_view::drawing::layers::{Layer, StageContent};
 use netsplit_view::drawing::{Content, client, node};
 use netsplit_view::geometry::Point;
@@ -112,6 +113,7 @@ fn template(item: &GalleryItem) -> String {
 
 #[test]
 fn each_lab_has_its_first_frame() {
+    node_names::write_for_people(true);
     let paths = LABS.iter().flat_map(|lab| lab.paths);
     let templates = paths.map(|path| template(gallery::find(path).expect("it is in the gallery")));
     expect_file!["../../../../www/boot/first_frames.html"].assert_eq(&String::from_iter(templates));

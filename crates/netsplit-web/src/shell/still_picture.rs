@@ -7,6 +7,7 @@ use std::fmt::Write;
 use expect_test::expect_file;
 use netsplit_scenarios::gallery::gallery;
 use netsplit_scenarios::gallery::labs::Lab;
+use netsplit_sim::describe::node_names;
 use netsplit_view::stage::layout::Layout;
 use netsplit_view::svg::path_data::num;
 
@@ -48,6 +49,7 @@ fn cluster(layout: &Layout) -> String {
 
 #[test]
 fn each_lab_has_a_still_picture() {
+    node_names::write_for_people(true);
     let mut pictures = BTreeMap::<_, (usize, Vec<String>)>::new();
     for (position, (path, session)) in labs().iter().enumerate() {
         let (servers, has_logs) = (session.scenario().nodes, session.run().facts().log().is_some());

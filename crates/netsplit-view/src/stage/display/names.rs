@@ -6,14 +6,12 @@ use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
+use super::Plan;
 use crate::format;
 use crate::stage::StagePicture;
-
 use crate::stage::layout::Sizes;
-use crate::stage::node_picture::has_small_name;
+use crate::stage::node_picture::{SMALL_NAME, has_small_name};
 use crate::svg::measure::{self, Weight};
-
-use super::Plan;
 
 /// A smaller server has no room for its number.
 const LEGIBLE: f64 = 6.5;
@@ -33,8 +31,7 @@ pub(super) fn of(presentation: &Presentation, id: NodeId) -> String {
 
 /// Whether a name fits into a server's outline. One that does not stands beside it.
 pub(super) fn fits_inside(name: &str, sizes: Sizes) -> bool {
-    // The smaller size is that of `.node-name.is-small` in stage.css.
-    let size = if has_small_name(name, sizes.node) { 11.2 } else { crate::tokens::NAME };
+    let size = if has_small_name(name, sizes.node) { SMALL_NAME } else { crate::tokens::NAME };
     measure::width(name, size, Weight::Strong) <= 2.0 * sizes.node - 3.0
 }
 

@@ -15,7 +15,6 @@ mod draw;
 mod fit;
 mod grid;
 mod members;
-
 mod packing;
 mod picking;
 mod rect;

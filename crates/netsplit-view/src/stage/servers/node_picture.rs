@@ -12,7 +12,6 @@ use super::stores;
 use crate::format;
 use crate::geometry::Point;
 use crate::stage::client_group::ClientGroup;
-
 use crate::stage::logs::{Entry, colour};
 use crate::stage::scene::Scene;
 use crate::svg::path_data::text_width;
@@ -464,6 +463,9 @@ pub(crate) fn operation_line(run: &dyn Run, row: &OpRow, step: Step) -> (String,
     let took = format::elapsed(moment.time.since(row.invoked.time));
     (format!("{} {took}", format::answered(&row.operation, outcome, format::counts(run.history()))), answer)
 }
+
+/// The font size of `.node-name.is-small` in stage.css.
+pub(crate) const SMALL_NAME: f64 = 11.2;
 
 /// Whether a name is set in the smaller font, in an outline of this radius.
 pub(crate) fn has_small_name(name: &str, radius: f64) -> bool {
