@@ -9,7 +9,6 @@ use netsplit_sim::history::{Function, OpRow, Outcome};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::run::{Run, Status};
 use netsplit_view::format;
-
 use serde_json::{Value, json};
 
 use crate::columns;

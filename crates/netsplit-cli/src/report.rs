@@ -71,7 +71,8 @@ impl Report<'_> {
         }
         outcome::write_servers(self.run, out)?;
         summary::write(self.summary, out)?;
-        if let Some(explanation) = self.explanation() {
+        // The lines of a sequence tell their own story.
+        if let Some(explanation) = self.lines.is_none().then(|| self.explanation()).flatten() {
             writeln!(out)?;
             crate::explanation::write(&explanation, out)?;
         }
@@ -130,10 +131,10 @@ impl Report<'_> {
         writeln!(out, "digest {}", run.digest())
     }
 
-    /// Explains the first red verdict, or else the longest outage. The lines of a sequence tell their own story.
+    /// Explains the first red verdict, or else the longest outage.
     fn explanation(&self) -> Option<Result<Explanation, Unexplained>> {
         let scenario = &self.opened.record.scenario;
-        let subject = usual_subject(self.run, self.summary).filter(|_| self.lines.is_none())?;
+        let subject = usual_subject(self.run, self.summary)?;
         Some(Explanation::of(self.run, scenario, &subject, self.run.step()))
     }
 

@@ -1,5 +1,6 @@
 //! Arguments of `netsplit picture`.
 
+use std::num::NonZeroUsize;
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
@@ -45,6 +46,9 @@ pub struct PictureArguments {
     /// Draw a small picture without the caption and the text around the edge
     #[arg(long, conflicts_with = "size")]
     pub thumbnail: bool,
+    /// Explain this request, however it has ended; the first that a client sends is 1
+    #[arg(long, value_name = "NUMBER", conflicts_with = "thumbnail")]
+    pub request: Option<NonZeroUsize>,
     /// The page's URL, for the link in the caption; defaults to the part of the input link before the #
     #[arg(long, value_name = "ADDRESS")]
     pub page: Option<String>,

@@ -3,11 +3,12 @@
 use std::io::Write;
 use std::path::Path;
 
-use anyhow::{Result, anyhow, bail, ensure};
+use anyhow::{Context, Result, anyhow, bail, ensure};
 use netsplit_scenarios::document::limits;
 use netsplit_scenarios::input::links_in_text::first_link;
 use netsplit_scenarios::link::{self, Opened, Position};
 use netsplit_scenarios::sequence::{self, Draft, LineResult, LineStatus, Picture};
+use netsplit_scenarios::subject::Subject as ExplainedSubject;
 use netsplit_sim::describe::notation;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
@@ -31,6 +32,8 @@ pub(super) fn picture(
     out: &mut dyn Write,
     err: &mut dyn Write,
 ) -> Result<Exit> {
+    let is_explained = arguments.kind.is_none_or(|kind| kind == Kind::Why);
+    ensure!(is_explained || arguments.request.is_none(), "--request draws an explanation; leave out --what");
     let input = Path::new(arguments.what.trim());
     if let Some(target) = arguments.out.as_deref().filter(|target| is_markdown(target))
         && (is_markdown(input) || input == Path::new("-"))
@@ -159,7 +162,7 @@ fn kind(arguments: &PictureArguments, opened: &Opened, draft: Option<&Draft>) ->
             Some(Picture::Cluster) | None => Kind::Stage,
         }
     });
-    arguments.kind.or(chosen).unwrap_or(Kind::Stage)
+    arguments.kind.or(arguments.request.map(|_| Kind::Why)).or(chosen).unwrap_or(Kind::Stage)
 }
 
 /// When the line comes to rest that `show cluster at line 5` names.
@@ -186,12 +189,20 @@ fn why(arguments: &PictureArguments, opened: &mut Opened) -> Result<String> {
         run.map().is_none(),
         "a service map has traces instead of an explanation; use --what stage or metrics"
     );
-    let summary = Summary::of(&*run, &opened.record);
-    let Some(subject) = usual_subject(&*run, &summary) else {
-        bail!(
-            "there is nothing to explain: up to {}, this run has no violation, lost write or outage",
-            run.now()
-        );
+    let subject = match arguments.request {
+        Some(number) => {
+            let (row, count) = (run.history().get(number.get() - 1), run.history().len());
+            let row = row.with_context(|| {
+                format!("there is no request {number}: up to {}, this run has {count}", run.now())
+            })?;
+            ExplainedSubject::Request(row.invoked.step)
+        }
+        None => usual_subject(&*run, &Summary::of(&*run, &opened.record)).with_context(|| {
+            format!(
+                "there is nothing to explain: up to {}, this run has no violation, lost write or outage",
+                run.now()
+            )
+        })?,
     };
     let explanation = Explanation::of(&*run, &opened.record.scenario, &subject, run.step())?;
     let link = (!arguments.no_caption).then(|| address(arguments, opened, &*run));
@@ -213,6 +224,7 @@ pub(super) fn stage_option(arguments: &PictureArguments) -> Option<&'static str>
         ("--step", arguments.step.is_some()),
         ("--seed", arguments.seed.is_some()),
         ("--thumbnail", arguments.thumbnail),
+        ("--request", arguments.request.is_some()),
     ];
     options.into_iter().find_map(|(name, is_given)| is_given.then_some(name))
 }

@@ -12,6 +12,7 @@ mod drawing;
 mod errors;
 mod evidence;
 mod exams;
+mod explaining;
 mod exploring;
 mod exporting;
 mod fences;

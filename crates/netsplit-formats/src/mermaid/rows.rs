@@ -97,7 +97,7 @@ impl<'a> Rows<'a> {
                 }
                 Some(Ending::Lost(loss, at)) if at.step == event.step => rows.push(lost(sent, &title, loss)),
                 Some(Ending::UnderWay | Ending::Held(_)) => {
-                    rows.push(arrow(sent.id, "-)", &format!("{title}, still in flight")))
+                    rows.push(arrow(sent.id, "-)", &format!("{title}, still in flight")));
                 }
                 // It is drawn with the event that ends it.
                 Some(Ending::Arrived(..) | Ending::Lost(..)) | None => {}
