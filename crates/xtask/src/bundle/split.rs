@@ -24,7 +24,7 @@ const LOADER: &str = "./__wasm_split.js";
 /// The replacement for `fetch` that the script calls.
 const FETCH: &str = "www/boot/fetch_module.js";
 /// Modules of up to this many bytes share a file, a *pack*. Most modules that parts share are far smaller.
-const MOST_PACKED: usize = 2_600;
+const MOST_PACKED: usize = 2_800;
 /// A small module is in the pack of the first of these groups of splits that needs it, or else in a last one. So a lab
 /// waits only for the first pack.
 const PACKS: [&[&str]; 3] =
