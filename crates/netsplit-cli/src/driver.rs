@@ -1,9 +1,12 @@
-//! Makes the runs of a batch or a search on all cores.
+//! Makes the runs of a batch, a search or a grade on all cores.
 
 use std::sync::{Mutex, mpsc};
 use std::thread;
 
 use netsplit_explore::batch::{Batch, Results, Runner};
+use netsplit_explore::grade::{Grade, Grader};
+use netsplit_scenarios::exercise::Exercise;
+use netsplit_scenarios::pausing::finish;
 
 use crate::progress::Progress;
 
@@ -46,6 +49,21 @@ pub(crate) fn results(batch: &Batch) -> Results {
         }
     });
     results
+}
+
+/// Grades a solution on this many cores.
+pub(crate) fn grade(exercise: &Exercise, text: &str, seed: u64, cores: usize) -> Grade {
+    let grader = match Grader::new(exercise, text, seed) {
+        Ok(grader) => grader,
+        Err(refused) => return *refused,
+    };
+    let runs = grader.runs();
+    thread::scope(|scope| {
+        for _ in 1..cores {
+            scope.spawn(|| std::iter::from_fn(|| runs.lend()).for_each(|loan| finish(runs.make(loan))));
+        }
+        finish(grader.grade())
+    })
 }
 
 /// Makes each batch that it is given.

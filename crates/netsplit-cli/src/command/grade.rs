@@ -16,7 +16,7 @@ use netsplit_scenarios::pausing::finish;
 
 use super::check_solution::before;
 use crate::arguments::SolutionArguments;
-use crate::driver::drive;
+use crate::driver::{self, drive};
 use crate::exit::Exit;
 use crate::{diagnostics, explanation, handed_in, roll, source};
 
@@ -38,8 +38,11 @@ pub(super) fn grade_class(
     } else {
         writeln!(out, "{}: {}", one_line(exercise.title()), announcement(arguments.seed))?;
     }
+    // A class occupies all cores by itself.
+    let cores = rayon::current_num_threads().div_ceil(students.len().max(1));
     let graded = |index| {
-        let attempt = finish(attempts::best(&exercise, &students[index as usize], arguments.seed));
+        let grade = async |text: &str, seed| driver::grade(&exercise, text, seed, cores);
+        let attempt = finish(attempts::best_by(grade, &exercise, &students[index as usize], arguments.seed));
         let why = attempt.grade.failure.as_ref().filter(|_| !arguments.csv).map(explanation::of).transpose();
         (attempt, why)
     };

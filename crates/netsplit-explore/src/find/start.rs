@@ -31,7 +31,12 @@ const MAP_RATE: f64 = 50.0;
 impl Search {
     /// Starts the run with this number. The first has no faults.
     pub fn trial(&self, number: u64) -> Result<Trial, FindError> {
-        let traces = !self.statements.is_empty();
+        self.trial_tracing(number, true)
+    }
+
+    /// The same, where a run reports its lines only if they are still wanted.
+    pub(crate) fn trial_tracing(&self, number: u64, is_wanted: bool) -> Result<Trial, FindError> {
+        let traces = is_wanted && !self.statements.is_empty();
         match Method::of(self, number) {
             Method::Aimed => self.start(number, Plan::of(self, number), &self.goal, traces),
             Method::Random => self.start(number, Plan::random(self, number), &self.goal, traces),

@@ -6,7 +6,8 @@ use netsplit_scenarios::pausing::pause;
 use netsplit_words::say;
 
 use super::Grade;
-use crate::find::{FindError, Results, Search, Trial};
+use super::ahead::Made;
+use crate::find::{FindError, Outcome, Results, Search, Trial};
 use crate::sweep::Shard;
 
 /// One run in this many may be too long to judge. With more, a solution could hide its failures in a flood of
@@ -26,7 +27,7 @@ pub struct Grading {
     trial: Option<Trial>,
     work: u64,
     /// The busiest timer of the last run that could not be judged.
-    busiest_timer: Option<&'static str>,
+    busiest_timer: Option<String>,
 }
 
 impl Grading {
@@ -63,19 +64,31 @@ impl Grading {
                 self.trial = self.results.next_run().map(|number| self.search.trial(number)).transpose()?;
             }
             Some(Some(outcome)) => {
-                if outcome.is_undecided {
-                    self.busiest_timer = self.trial.as_ref().and_then(Trial::busiest_timer);
-                }
-                self.results.add(outcome);
-                self.trial = None;
-                // A grade names only the functions that never ran.
-                if self.results.functions_never_run().is_empty() {
-                    self.search.stop_tracing();
-                }
+                let trial = self.trial.take().filter(|_| outcome.is_undecided);
+                self.count(outcome, trial.and_then(|trial| trial.busiest_timer()).map(str::to_owned));
             }
             Some(None) => {}
         }
         Ok(())
+    }
+
+    fn count(&mut self, outcome: Outcome, busiest_timer: Option<String>) {
+        if outcome.is_undecided {
+            self.busiest_timer = busiest_timer;
+        }
+        self.results.add(outcome);
+        // A grade names only the functions that never ran.
+        if self.is_covered() {
+            self.search.stop_tracing();
+        }
+    }
+
+    pub(super) fn is_covered(&self) -> bool {
+        self.results.functions_never_run().is_empty()
+    }
+
+    fn budget(&self) -> u64 {
+        WORK_AT_FIRST + self.results.runs() * WORK_PER_RUN
     }
 
     fn verdict(&self) -> Option<Grade> {
@@ -89,8 +102,8 @@ impl Grading {
                 undecided,
                 runs
             );
-            (false, with_timer(&reason, self.busiest_timer))
-        } else if self.work > WORK_AT_FIRST + runs * WORK_PER_RUN {
+            (false, with_timer(&reason, self.busiest_timer.as_deref()))
+        } else if self.work > self.budget() {
             let reason =
                 say!("The solution exceeds its budget of work. Look for long loops and very short timers.");
             (false, with_timer(reason, self.trial.as_ref().and_then(Trial::busiest_timer)))
@@ -102,15 +115,22 @@ impl Grading {
         Some(Grade { has_passed, runs, reason, failure: results.finding().cloned() })
     }
 
-    /// Goes on until there is a grade, or this many runs are made. A failure in the grade is shrunk.
-    pub(super) async fn up_to(&mut self, runs: u64) -> Option<Grade> {
-        while self.results.runs() < runs {
-            if let Some(grade) = self.advance() {
-                return Some(shrunk(&self.search, grade).await);
-            }
+    /// Counts the next run, which is made here unless a helper has made it. Returns the grade once it is known. A failure
+    /// in the grade is shrunk.
+    pub(super) async fn next_run(&mut self, made: Option<Made>) -> Option<Grade> {
+        let runs = self.results.runs();
+        // A run that exceeds the budget must stop where it would without helpers.
+        let mut grade = made.filter(|made| self.work + made.work <= self.budget()).and_then(|made| {
+            self.results.next_run()?;
+            self.work += made.work;
+            self.count(made.outcome, made.busiest_timer);
+            self.verdict()
+        });
+        while grade.is_none() && self.results.runs() == runs {
+            grade = self.advance();
             pause().await;
         }
-        None
+        Some(shrunk(&self.search, grade?).await)
     }
 }
 

@@ -4,8 +4,10 @@
 //! |---|---|
 //! | which runs are made, and in which order | `stages.rs` |
 //! | the runs of one search, and their budget of work | `grading.rs` |
+//! | making runs ahead, on other threads | `ahead.rs` |
 //! | the exhaustive searches | `schedules.rs` |
 
+mod ahead;
 mod grading;
 mod schedules;
 mod stages;
@@ -14,7 +16,9 @@ use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::exercise::Exercise;
 use netsplit_scenarios::pausing::finish;
 
+pub use self::ahead::{LentRun, Loan, Made, RunQueue};
 pub use self::grading::Grading;
+use self::stages::{ROUNDS, Stage};
 use crate::find::{FindError, Finding, Options, Search};
 
 /// The verdict on one solution.
@@ -45,6 +49,9 @@ impl Grade {
     }
 
     fn followed_by(self, next: Self) -> Self {
+        if !self.has_passed {
+            return self;
+        }
         let reason = if next.has_passed { [self.reason, next.reason].join(" ") } else { next.reason };
         Self { runs: self.runs + next.runs, reason, ..next }
     }
@@ -57,23 +64,79 @@ pub fn grade(exercise: &Exercise, text: &str, seed: u64) -> Grade {
 
 /// Like [`grade`], for the page.
 pub async fn grade_with_pauses(exercise: &Exercise, text: &str, seed: u64) -> Grade {
-    match exercise.record_with(text) {
-        Ok(record) => {
-            all_searches(exercise, &record, seed).await.unwrap_or_else(|error| Grade::refused(&error))
-        }
-        Err(error) => Grade::refused(&error),
+    match Grader::new(exercise, text, seed) {
+        Ok(grader) => grader.grade().await,
+        Err(refused) => *refused,
     }
 }
 
-async fn all_searches(exercise: &Exercise, record: &RunRecord, seed: u64) -> Result<Grade, FindError> {
-    let mut grade = stages::grade(exercise, record, seed).await?;
-    for schedules in exercise.exhaustive() {
-        if grade.has_passed {
-            let search = search(record, seed, Some(schedules.nodes))?;
-            grade = grade.followed_by(schedules::every_schedule(&search, *schedules).await?);
+/// A solution that is ready to be graded. Other threads can help with its [runs](Self::runs).
+pub struct Grader {
+    exercise: Exercise,
+    record: RunRecord,
+    seed: u64,
+    runs: RunQueue,
+}
+
+impl Grader {
+    /// Fails with the grade if the text cannot run.
+    pub fn new(exercise: &Exercise, text: &str, seed: u64) -> Result<Self, Box<Grade>> {
+        let record = exercise.record_with(text).map_err(|error| Grade::refused(&error))?;
+        let stages = stages::stages(exercise, &record, seed).map_err(|error| Grade::refused(&error))?;
+        Ok(Self { exercise: exercise.clone(), record, seed, runs: RunQueue::new(stages) })
+    }
+
+    /// The exercise's scenario with the solution's code.
+    pub fn record(&self) -> &RunRecord {
+        &self.record
+    }
+
+    /// Where helpers get runs.
+    pub fn runs(&self) -> &RunQueue {
+        &self.runs
+    }
+
+    /// Works out the grade, which is the same with any number of helpers.
+    pub async fn grade(&self) -> Grade {
+        let mut stages = Vec::from_iter(self.runs.stages.iter().map(Stage::new));
+        let grade = self.all_searches(&mut stages).await;
+        self.runs.close();
+        match grade {
+            Ok(grade) => Grade { runs: grade.runs + stages.iter().map(Stage::runs).sum::<u64>(), ..grade },
+            Err(error) => Grade::refused(&error),
         }
     }
-    Ok(grade)
+
+    async fn all_searches(&self, stages: &mut [Stage]) -> Result<Grade, FindError> {
+        let [early @ .., last] = ROUNDS;
+        for runs in early {
+            if let Some(failed) = stages::failure_in_round(runs, stages, &self.runs).await {
+                return Ok(failed);
+            }
+        }
+        // These take one thread, so they come while helpers have most of the random runs before them.
+        let exhaustive = self.exhaustive_searches().await?;
+        if let Some(failed) = exhaustive.iter().find(|grade| grade.failure.is_some()) {
+            return Ok(failed.clone());
+        }
+        if let Some(failed) = stages::failure_in_round(last, stages, &self.runs).await {
+            return Ok(failed);
+        }
+        let random = stages::without_failure(&self.exercise, stages).await?;
+        Ok(exhaustive.into_iter().fold(random, Grade::followed_by))
+    }
+
+    /// Their grades, up to the first that is no pass.
+    async fn exhaustive_searches(&self) -> Result<Vec<Grade>, FindError> {
+        let mut grades = Vec::<Grade>::new();
+        for schedules in self.exercise.exhaustive() {
+            if grades.iter().all(|grade| grade.has_passed) {
+                let search = search(&self.record, self.seed, Some(schedules.nodes))?;
+                grades.push(schedules::every_schedule(&search, *schedules).await?);
+            }
+        }
+        Ok(grades)
+    }
 }
 
 fn search(record: &RunRecord, seed: u64, nodes: Option<u16>) -> Result<Search, FindError> {

@@ -74,7 +74,12 @@ async fn within_budget(mut all: Exhaustive) -> Result<Exhaustive, FindError> {
 /// Takes the place of an exhaustive search for a solution that reads the clock. Time stands still in a walk, which
 /// may break a right solution. So a failure counts only if it happens again in a run with ordinary delays.
 async fn random_schedules(search: &Search) -> Option<Grade> {
-    let grade = Grading::of(search.of_walks()?, WALKS).up_to(u64::MAX).await?;
+    let mut grading = Grading::of(search.of_walks()?, WALKS);
+    let grade = loop {
+        if let Some(grade) = grading.next_run(None).await {
+            break grade;
+        }
+    };
     grade.failure.as_ref().is_some_and(Finding::has_ordinary_delays).then_some(grade)
 }
 

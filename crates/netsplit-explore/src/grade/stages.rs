@@ -4,12 +4,13 @@ use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::exercise::Exercise;
 use netsplit_words::say;
 
+use super::ahead::RunQueue;
 use super::grading::{Grading, STEPS};
 use super::{Grade, search};
 use crate::find::{FindError, Method, Search};
 
 /// Most wrong solutions fail within the first runs of some stage, so the stages take turns, up to this many runs.
-const ROUNDS: [u64; 3] = [20, 200, u64::MAX];
+pub(super) const ROUNDS: [u64; 3] = [20, 200, u64::MAX];
 /// For this many runs of an exercise, each type of fault gets one of its own.
 const RUNS_PER_FOCUSED: u64 = 60;
 const FEWEST_FOCUSED: u64 = 4;
@@ -19,8 +20,24 @@ const FEWEST_LONG: u64 = 4;
 /// The runs for each fault that can be repeated. One lasts almost three simulated minutes.
 const RUNS_PER_REPEATED: u64 = 2;
 
-/// The runs of one search.
-struct Stage {
+/// The runs of one search, before any is made.
+pub(super) struct Planned {
+    pub(super) kind: Kind,
+    pub(super) search: Search,
+    pub(super) runs: u64,
+}
+
+impl Planned {
+    fn new(kind: Kind, mut search: Search, runs: u64) -> Self {
+        if kind != Kind::Own {
+            search.stop_tracing();
+        }
+        Self { kind, search, runs }
+    }
+}
+
+/// What they have shown so far.
+pub(super) struct Stage {
     kind: Kind,
     grading: Grading,
     /// Set once it has ended.
@@ -28,7 +45,7 @@ struct Stage {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Kind {
+pub(super) enum Kind {
     /// On the exercise's own scenario.
     Own,
     /// On this many servers.
@@ -41,7 +58,7 @@ enum Kind {
 
 impl Kind {
     /// Costly runs wait for the round in which each stage goes on to this many runs.
-    const fn first_round(self) -> u64 {
+    pub(super) const fn first_round(self) -> u64 {
         match self {
             Self::Own | Self::Size(_) | Self::Focused => ROUNDS[0],
             Self::Long => ROUNDS[1],
@@ -51,18 +68,25 @@ impl Kind {
 }
 
 impl Stage {
-    fn new(kind: Kind, search: Search, runs: u64) -> Self {
-        let mut grading = Grading::of(search, runs);
-        if kind != Kind::Own {
-            grading.search.stop_tracing();
-        }
-        Self { kind, grading, grade: None }
+    pub(super) fn new(Planned { kind, search, runs }: &Planned) -> Self {
+        Self { kind: *kind, grading: Grading::of(search.clone(), *runs), grade: None }
     }
 
-    /// Goes on up to this many runs. Returns the grade if the solution fails.
-    async fn failure_within(&mut self, runs: u64) -> Option<Grade> {
-        if self.grade.is_none() {
-            self.grade = self.grading.up_to(runs).await;
+    pub(super) fn runs(&self) -> u64 {
+        self.grading.results.runs()
+    }
+
+    /// Goes on up to this many runs, as the stage at this position of the queue. Returns the grade if the solution fails.
+    async fn failure_within(&mut self, runs: u64, queue: &RunQueue, position: usize) -> Option<Grade> {
+        while self.grade.is_none() && self.runs() < runs {
+            let made = queue.take(position, self.runs()).await;
+            self.grade = self.grading.next_run(made).await;
+            if self.kind == Kind::Own && self.grading.is_covered() {
+                queue.stop_tracing();
+            }
+        }
+        if self.grade.is_some() {
+            queue.end_stage(position);
         }
         let grade = self.grade.clone().filter(|grade| !grade.has_passed)?;
         match self.kind {
@@ -107,43 +131,32 @@ impl Stage {
 }
 
 /// The stages, cheapest runs first. The exercise's own come before all, since their first run has no faults.
-fn stages(exercise: &Exercise, record: &RunRecord, seed: u64) -> Result<Vec<Stage>, FindError> {
+pub(super) fn stages(exercise: &Exercise, record: &RunRecord, seed: u64) -> Result<Vec<Planned>, FindError> {
     let own = search(record, seed, None)?;
-    let mut stages = vec![Stage::new(Kind::Own, own.clone(), exercise.runs())];
+    let mut stages = vec![Planned::new(Kind::Own, own.clone(), exercise.runs())];
     let focused = (exercise.runs() / RUNS_PER_FOCUSED).max(FEWEST_FOCUSED) * own.faults().len() as u64;
-    stages.extend((focused > 0).then(|| Stage::new(Kind::Focused, own.by(Method::Focused), focused)));
+    stages.extend((focused > 0).then(|| Planned::new(Kind::Focused, own.by(Method::Focused), focused)));
     for size in exercise.sizes() {
         let search = search(&size.with_clients(record)?, seed, Some(size.nodes))?;
-        stages.push(Stage::new(Kind::Size(size.nodes), search, size.runs));
+        stages.push(Planned::new(Kind::Size(size.nodes), search, size.runs));
     }
-    stages.push(Stage::new(
+    stages.push(Planned::new(
         Kind::Long,
         own.by(Method::Long),
         (exercise.runs() / RUNS_PER_LONG).max(FEWEST_LONG),
     ));
     let repeated = RUNS_PER_REPEATED * own.repeatable_faults() as u64;
-    stages.extend((repeated > 0).then(|| Stage::new(Kind::Repeated, own.by(Method::Repeated), repeated)));
+    stages.extend((repeated > 0).then(|| Planned::new(Kind::Repeated, own.by(Method::Repeated), repeated)));
     let blackouts = own.blackouts() as u64;
-    stages.extend((blackouts > 0).then(|| Stage::new(Kind::Blackout, own.by(Method::Blackout), blackouts)));
+    stages.extend((blackouts > 0).then(|| Planned::new(Kind::Blackout, own.by(Method::Blackout), blackouts)));
     Ok(stages)
 }
 
-pub(super) async fn grade(exercise: &Exercise, record: &RunRecord, seed: u64) -> Result<Grade, FindError> {
-    let mut stages = stages(exercise, record, seed)?;
-    let mut grade = match first_failure(&mut stages).await {
-        Some(failed) => failed,
-        None => without_failure(exercise, &stages).await?,
-    };
-    grade.runs = stages.iter().map(|stage| stage.grading.results.runs()).sum();
-    Ok(grade)
-}
-
-async fn first_failure(stages: &mut [Stage]) -> Option<Grade> {
-    for runs in ROUNDS {
-        for stage in stages.iter_mut().filter(|stage| runs >= stage.kind.first_round()) {
-            if let Some(failed) = stage.failure_within(runs).await {
-                return Some(failed);
-            }
+/// Lets each stage go on to the number of runs of a round. Returns the grade if the solution fails.
+pub(super) async fn failure_in_round(runs: u64, stages: &mut [Stage], queue: &RunQueue) -> Option<Grade> {
+    for (position, stage) in stages.iter_mut().enumerate().filter(|(_, it)| runs >= it.kind.first_round()) {
+        if let Some(failed) = stage.failure_within(runs, queue, position).await {
+            return Some(failed);
         }
     }
     None
@@ -151,7 +164,7 @@ async fn first_failure(stages: &mut [Stage]) -> Option<Grade> {
 
 /// A solution that ignores its clients violates nothing, and fails for that. What the exercise itself gives no evidence
 /// for is only mentioned.
-async fn without_failure(exercise: &Exercise, stages: &[Stage]) -> Result<Grade, FindError> {
+pub(super) async fn without_failure(exercise: &Exercise, stages: &[Stage]) -> Result<Grade, FindError> {
     let own = &stages[0].grading;
     let doubt = own.results.verdicts().sentence();
     if let Some(doubt) = &doubt
@@ -170,7 +183,7 @@ async fn without_failure(exercise: &Exercise, stages: &[Stage]) -> Result<Grade,
 mod tests {
     use netsplit_scenarios::exercise::{Exercise, shipped};
 
-    use super::{Kind, stages};
+    use super::{Kind, Stage, stages};
 
     /// A whole grade would spend seconds on the other stages, and on shrinking.
     #[test]
@@ -182,7 +195,7 @@ mod tests {
         let failing = (1..=10).map(|seed| (growing, seed, false));
         for (text, seed, passes) in failing.chain([(&*capped, 1, true)]) {
             let stages = stages(&exercise, &exercise.record_with(text).unwrap(), seed).unwrap();
-            let mut stage = stages.into_iter().find(|stage| stage.kind == Kind::Repeated).unwrap();
+            let mut stage = Stage::new(stages.iter().find(|stage| stage.kind == Kind::Repeated).unwrap());
             let grade = std::iter::repeat_with(|| stage.grading.advance()).flatten().next().unwrap();
             assert_eq!(grade.has_passed, passes, "seed {seed}: {}", grade.reason);
         }

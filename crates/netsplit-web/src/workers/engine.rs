@@ -1,15 +1,20 @@
 //! The runs inside a worker. Records, options and outcomes come and go as JSON.
 
 use netsplit_explore::batch::{self, BadRun, Task};
-use netsplit_explore::find::{self, FindError, Options, Search};
+use netsplit_explore::find::{self, FindError, Search};
+use netsplit_explore::grade::{Grader, LentRun, Made};
 use netsplit_scenarios::document::error::OpenError;
 use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::exercise::{Exercise, ExerciseError};
 use serde_json::to_string;
 use thiserror::Error;
+
+use super::message::Source;
 
 #[derive(Default)]
 pub(super) struct Engine {
     search: Option<Search>,
+    grader: Option<Grader>,
     trial: Option<Trial>,
 }
 
@@ -19,6 +24,7 @@ const BATCH_STEP: u32 = 32;
 enum Trial {
     OfSearch(Box<find::Trial>),
     OfBatch(Box<batch::Trial>),
+    OfSolution(Box<LentRun>),
     /// A point of a batch that cannot be run.
     Invalid(BadRun),
 }
@@ -32,6 +38,10 @@ pub(super) enum EngineError {
     Json(#[from] serde_json::Error),
     #[error(transparent)]
     Find(#[from] FindError),
+    #[error(transparent)]
+    Exercise(#[from] ExerciseError),
+    #[error("the solution cannot run: {0}")]
+    Refused(String),
     #[error("no search is prepared")]
     NoSearch,
     #[error("no run has begun")]
@@ -39,15 +49,26 @@ pub(super) enum EngineError {
 }
 
 impl Engine {
-    /// Replaces the search. The record's protocol must be loaded.
+    /// Replaces the search or the solution. The record's protocol must be loaded.
     pub(super) fn prepare(&mut self, record: &str, options: &str) -> Result<(), EngineError> {
-        let options: Options = serde_json::from_str(options)?;
-        *self = Self { search: Some(Search::new(&RunRecord::from_json(record)?, &options)?), trial: None };
+        *self = Self::default();
+        match serde_json::from_str(options)? {
+            Source::Search(options) => {
+                self.search = Some(Search::new(&RunRecord::from_json(record)?, &options)?)
+            }
+            Source::Solution { exercise, text, seed } => {
+                let grader = Grader::new(&Exercise::from_json(&exercise)?, &text, seed);
+                self.grader = Some(grader.map_err(|grade| EngineError::Refused(grade.reason))?);
+            }
+        }
         Ok(())
     }
 
     pub(super) fn begin(&mut self, run: u64, task: Option<&str>) -> Result<(), EngineError> {
         self.trial = Some(match task {
+            None if let Some(grader) = &self.grader => {
+                Trial::OfSolution(Box::new(grader.runs().begin(run.into())?))
+            }
             None => Trial::OfSearch(Box::new(self.search.as_ref().ok_or(EngineError::NoSearch)?.trial(run)?)),
             Some(task) => {
                 let (record, probe): (String, _) = serde_json::from_str(task)?;
@@ -69,6 +90,7 @@ impl Engine {
             Trial::OfBatch(trial) => {
                 trial.advance(BATCH_STEP).map(|sample| to_string(&batch::Outcome::Ok(sample)))
             }
+            Trial::OfSolution(run) => run.advance().as_ref().map(to_string),
             Trial::Invalid(error) => Some(to_string(&batch::Outcome::Err(error.clone()))),
         };
         Ok(outcome.transpose()?)
@@ -78,6 +100,7 @@ impl Engine {
     pub(super) fn outcome_of_panic(&self, reason: &str) -> Result<String, EngineError> {
         Ok(match self.trial.as_ref().ok_or(EngineError::NoRun)? {
             Trial::OfSearch(trial) => to_string(&trial.outcome_of_panic(reason))?,
+            Trial::OfSolution(_) => to_string(&None::<Made>)?,
             Trial::OfBatch(_) | Trial::Invalid(_) => {
                 to_string(&batch::Outcome::Err(BadRun(reason.to_owned())))?
             }
@@ -87,7 +110,7 @@ impl Engine {
 
 #[cfg(test)]
 mod tests {
-    use netsplit_explore::find::{Goal, Outcome};
+    use netsplit_explore::find::{Goal, Options, Outcome};
     use serde_json::Value;
 
     use super::*;

@@ -5,6 +5,7 @@
 use netsplit_explore::batch::Task;
 use netsplit_explore::find::Options;
 use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::exercise::Exercise;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
@@ -35,17 +36,35 @@ pub(super) enum Reply {
     Failed,
 }
 
+/// Where a worker gets its runs from their numbers.
+#[derive(Serialize, Deserialize)]
+pub(super) enum Source {
+    /// A search, which varies the first record.
+    Search(Options),
+    /// The searches that grade a text, for an exercise in JSON.
+    Solution { exercise: String, text: String, seed: u64 },
+}
+
 /// What a worker needs before the first run of a job.
+#[derive(Clone)]
 pub struct JobRequest {
     /// The documents whose protocols it loads.
     records: Vec<String>,
-    /// Set for a search, which varies the first record.
+    /// A [`Source`], unless each run comes with its task.
     options: Option<String>,
 }
 
 impl JobRequest {
     pub(crate) fn search(record: &RunRecord, options: &Options) -> Self {
-        Self { records: vec![record.to_json()], options: Some(json!(options).to_string()) }
+        Self::of(record, &Source::Search(options.clone()))
+    }
+
+    pub(super) fn solution(record: &RunRecord, exercise: &Exercise, text: &str, seed: u64) -> Self {
+        Self::of(record, &Source::Solution { exercise: exercise.to_json(), text: text.to_owned(), seed })
+    }
+
+    fn of(record: &RunRecord, source: &Source) -> Self {
+        Self { records: vec![record.to_json()], options: Some(json!(source).to_string()) }
     }
 
     pub(super) fn batch(records: &[RunRecord]) -> Self {

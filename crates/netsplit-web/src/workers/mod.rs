@@ -1,9 +1,10 @@
-//! Web workers for searches and batches. Each runs its own instance of the page's module, driven by `www/search/worker.js`.
+//! Web workers for searches, batches and grades. Each runs its own instance of the page's module, driven by `www/search/worker.js`.
 //!
 //! | concept | file |
 //! |---|---|
 //! | doing a job's work, here and in workers | `driver.rs`, `loans.rs` |
 //! | a batch as a job | `batch.rs` |
+//! | grading a solution as a job | `solution.rs` |
 //! | batches that depend on each other | `rounds.rs` |
 //! | the messages between the page and a worker | `message.rs` |
 //! | the runs that one worker owes, and what its replies mean for them | `lane.rs` |
@@ -18,6 +19,7 @@ pub mod loans;
 pub mod message;
 pub(crate) mod rounds;
 pub(crate) mod serve;
+pub(crate) mod solution;
 mod thread;
 
 use std::cell::{Cell, RefCell};

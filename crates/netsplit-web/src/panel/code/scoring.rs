@@ -1,21 +1,23 @@
 //! Tries a solution with all the searches that grade a class. In an embed, a pass earns the point.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use netsplit_explore::find::Finding;
-use netsplit_explore::grade::{Grade, grade_with_pauses};
+use netsplit_explore::grade::Grade;
 use netsplit_scenarios::exercise::Exercise;
-use netsplit_scenarios::{link, pausing};
+use netsplit_scenarios::link;
 use netsplit_words::say;
-use yew::prelude::{Callback, Html, Properties, component, html, use_effect_with, use_state};
+use yew::prelude::{Callback, Html, Properties, component, hook, html, use_effect_with, use_state};
 
-use crate::browser::background::use_background;
 use crate::files::save;
 use crate::state::model::{Model, Solution, exercise_key};
 use crate::state::msg::Msg;
 use crate::state::search::job::found_run;
 use crate::state::stage_contract::AppHandle;
 use crate::widgets::button::{ButtonStyle, button};
+use crate::workers::driver::drive;
+use crate::workers::solution::SolutionJob;
 
 #[derive(Clone, PartialEq, Properties)]
 struct Props {
@@ -49,11 +51,7 @@ fn Scoring(props: &Props) -> Html {
     let asked = use_state(|| None);
     let checked = (*asked).clone().filter(|it| *it == text);
     let is_asked = checked.is_some();
-    let grade = use_background(checked.map(|text| (exercise.clone(), text)), |it| {
-        it.clone().into_iter().flat_map(pieces)
-    })
-    .items
-    .pop();
+    let grade = use_grade(checked.map(|text| (exercise.clone(), text)));
     let solved = app.sends(Msg::Solved(Solution { exercise: exercise_key(&exercise), code: text.clone() }));
     use_effect_with(grade.as_ref().is_some_and(|it| it.has_passed), move |has_passed| {
         if *has_passed {
@@ -120,9 +118,21 @@ fn way_to(app: &AppHandle, failure: Finding) -> Html {
     button(ButtonStyle::Framed, say!("Show me why"), onclick)
 }
 
-/// The last piece has the grade.
-fn pieces((exercise, text): (Exercise, String)) -> impl Iterator<Item = Option<Grade>> {
-    let seed = exercise.seed_for(&text);
-    let mut grading = Some(Box::pin(async move { grade_with_pauses(&exercise, &text, seed).await }));
-    std::iter::from_fn(move || Some(pausing::advance(grading.as_mut()?.as_mut()).inspect(|_| grading = None)))
+/// The grade of a text, once it is known. Another text ends the work on this one.
+#[hook]
+fn use_grade(solution: Option<(Exercise, String)>) -> Option<Grade> {
+    let grade = use_state(|| None);
+    let setter = grade.setter();
+    use_effect_with(solution, move |solution| {
+        setter.set(None);
+        let job = solution.as_ref().and_then(|(exercise, text)| {
+            SolutionJob::new(exercise, text).map_err(|refused| setter.set(Some(*refused))).ok()
+        });
+        let driver = job.map(|job| {
+            let job = Rc::new(RefCell::new(job));
+            drive(job.clone(), move || job.borrow().grade.iter().for_each(|it| setter.set(Some(it.clone()))))
+        });
+        move || drop(driver)
+    });
+    (*grade).clone()
 }
