@@ -1,6 +1,8 @@
 //! What a script uses its random draws for, and how a search chooses them.
 
-use rhai::{AST, Expr, FnCallExpr};
+use std::ops::RangeInclusive;
+
+use rhai::{AST, Expr, FnCallExpr, INT};
 
 use crate::syntax::{self, Site};
 
@@ -20,23 +22,45 @@ impl Choices {
     }
 }
 
+/// A call of `random`, in a script whose draws [are only timeouts](are_only_timeouts).
+#[derive(Clone)]
+pub(crate) struct Timeout {
+    /// The index of the effect that starts its timer.
+    pub(crate) effect: usize,
+    pub(crate) millis: RangeInclusive<INT>,
+}
+
 /// `Fn` can name any function.
 const DRAWING: [&str; 4] = ["random", "any", "shuffle", "Fn"];
 
 /// Whether every draw is written directly into the duration of a timer, as in `after(100 + random(0, 50), …)`.
 pub(crate) fn are_only_durations(ast: &AST) -> bool {
-    let (mut all, mut durations) = (0, 0);
+    are_all_draws(ast, |timer| timer.args.first().map_or(0, draws_in_arithmetic))
+}
+
+/// Whether every draw is the whole duration of a timer, as in `after(random(100, 150), "name")`. A handler's result can
+/// then be used again with other draws.
+pub(crate) fn are_only_timeouts(ast: &AST) -> bool {
+    let is_replaced = ast.iter_functions().any(|it| ["after", "every", "random"].contains(&it.name));
+    !is_replaced
+        && are_all_draws(ast, |timer| match &timer.args[..] {
+            [Expr::FnCall(call, _), Expr::StringConstant(..)] => usize::from(call.name == "random"),
+            _ => 0,
+        })
+}
+
+/// Whether the script has no other draws than those that this function counts in the calls that start timers.
+fn are_all_draws(ast: &AST, count: fn(&FnCallExpr) -> usize) -> bool {
+    let (mut all, mut counted) = (0, 0);
     syntax::visit(ast, &mut |site| match site {
-        Site::Call(call, _) if matches!(call.name.as_str(), "after" | "every") => {
-            durations += call.args.first().map_or(0, draws_in_arithmetic);
-        }
+        Site::Call(call, _) if matches!(call.name.as_str(), "after" | "every") => counted += count(call),
         Site::Call(call, _) => all += usize::from(draws(call)),
         Site::Read { chain, .. } | Site::Write { chain, .. } => {
             all += chain.calls().filter(|(call, _)| draws(call)).count();
         }
         _ => {}
     });
-    all == durations
+    all == counted
 }
 
 fn draws(call: &FnCallExpr) -> bool {

@@ -13,12 +13,12 @@ use netsplit_words::say;
 use rhai::{Array, Dynamic, Engine, INT, ImmutableString, Map};
 
 use crate::data::Data;
-use crate::draws::Choices;
+use crate::draws::{Choices, Timeout};
 use crate::meter::{self, Meter, RhaiResult};
 use crate::names::Names;
 use crate::own_lines::{self, Overview};
 use crate::property::{Finding, Scene};
-use crate::script::Done;
+use crate::script::{Done, Handled};
 use crate::turn::{Effect, Reply, Turn};
 
 /// The state that these functions share while a handler runs.
@@ -31,6 +31,8 @@ pub(crate) struct Running {
     pub(crate) turn: Option<Turn>,
     pub(crate) effects: Vec<Effect>,
     pub(crate) drew: bool,
+    /// The handler's calls of `random`, if they are wanted.
+    pub(crate) timeouts: Option<Vec<Timeout>>,
     /// Set while a search chooses the draws.
     pub(crate) choices: Option<Choices>,
     /// What the handler has printed, as arguments for `{text}`.
@@ -70,7 +72,7 @@ const BYTES_UNDER_WAY: usize = 32 << 20;
 /// Maximum number of lines that one handler prints. Further lines are omitted.
 const PRINTED: usize = 20;
 /// Maximum timer duration: one minute, in milliseconds.
-const LONGEST: INT = 60_000;
+pub(crate) const LONGEST: INT = 60_000;
 
 /// Registers the functions and variables available to a server.
 pub(crate) fn register(engine: &mut Engine, running: &Shared, meter: &Rc<Meter>) {
@@ -104,6 +106,20 @@ impl Running {
     fn draw(&mut self, span: u64) -> RhaiResult<u64> {
         let value = self.turn()?.draw.below(span);
         Ok(self.choices.as_mut().map_or(value, |choices| choices.next(span, value)))
+    }
+
+    /// The effects of an earlier call, with the draws that the handler would make in this turn.
+    pub(crate) fn draw_again(&mut self, handled: &Handled, turn: Turn) -> RhaiResult<Done> {
+        let mut effects = handled.effects.clone();
+        self.turn = Some(turn);
+        for Timeout { effect, millis } in &handled.timeouts {
+            let (low, high) = (millis.start().unsigned_abs(), millis.end().unsigned_abs());
+            let drawn = SimDuration::from_millis(low + self.draw(high - low + 1)?);
+            if let Some(Effect::Start { after, .. }) = effects.get_mut(*effect) {
+                *after = drawn;
+            }
+        }
+        Ok(Done { effects, drew: !handled.timeouts.is_empty() })
     }
 
     fn server(&mut self, number: INT) -> RhaiResult<NodeId> {
@@ -258,6 +274,8 @@ fn chance(engine: &mut Engine, running: &Shared, meter: &Rc<Meter>) {
             return Err(say!("{high} is less than {low}", high, low).into());
         };
         running.drew = true;
+        let effect = running.effects.len();
+        running.timeouts.iter_mut().for_each(|all| all.push(Timeout { effect, millis: low..=high }));
         Ok(low + running.draw(span as u64 + 1)? as INT)
     });
     let shared = Rc::clone(running);

@@ -20,6 +20,7 @@ use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::say;
 use rhai::{AST, Dynamic, Engine, FuncArgs, INT, Map, OptimizationLevel, Position, Scope};
 
+pub(crate) use self::memo::Handled;
 use self::memo::{Memo, Watched};
 use self::observing::Observer;
 use crate::calls::CallGraph;
@@ -69,8 +70,9 @@ pub struct Script {
     memory: RefCell<WorkingCopy>,
     memo: RefCell<Memo>,
     watched_states: RefCell<BTreeMap<NodeId, Watched>>,
-    /// The handlers whose result depends only on the state and the input.
+    /// The handlers that do not read the clock.
     repeatable: BTreeSet<String>,
+    draws_only_timeouts: bool,
     observes: bool,
     reads_disks: bool,
     /// `None` if the observers may read any field of the event.
@@ -146,11 +148,8 @@ impl Script {
         let observer = |function: &str| Observer::of(function, &written, &calls);
         let remember = usage.has_hook(&written, REMEMBER, 1).then(|| observer(REMEMBER));
         let handlers = written.iter_functions().map(|it| it.name).filter(|name| name.starts_with("on_"));
-        let unrepeatable = BTreeSet::from(["now", "random", "any", "shuffle"]);
-        let repeatable = handlers
-            .filter(|name| calls.reached([*name]).is_disjoint(&unrepeatable))
-            .map(str::to_owned)
-            .collect();
+        let repeatable =
+            handlers.filter(|name| !calls.reached([*name]).contains("now")).map(str::to_owned).collect();
         let reads_disks = usage.uses("disks") || usage.uses("crashed");
         let mut script = Self {
             text: text.to_owned(),
@@ -160,6 +159,7 @@ impl Script {
             memo: RefCell::default(),
             watched_states: RefCell::default(),
             repeatable,
+            draws_only_timeouts: crate::draws::are_only_timeouts(&written),
             remember,
             properties: names.properties.iter().map(|property| observer(&property.function)).collect(),
             nodes: RefCell::default(),

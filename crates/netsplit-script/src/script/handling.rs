@@ -1,4 +1,4 @@
-//! Runs a handler, unless an earlier call has had the same state and input.
+//! Runs a handler, unless an earlier call has had the same state and input. Then only its timeouts are drawn again.
 
 use std::rc::Rc;
 
@@ -37,20 +37,23 @@ impl Script {
         if let Some((Outcome::Handled(handled), units)) = self.memo.borrow().get(key) {
             handled.state.iter().for_each(|changed| state.clone_from(changed));
             work::add(units);
-            return Ok(Done { effects: handled.effects.clone(), drew: false });
+            return Ok(self.running.borrow_mut().draw_again(&handled, turn)?);
         }
         let (before, work_before) = (state.clone(), work::done());
         self.running.borrow().looked_at.set(LookedAt::States);
-        let done = self.run_handler(function, values, state, turn)?;
-        let running = self.running.borrow();
+        self.running.borrow_mut().timeouts = self.draws_only_timeouts.then(Vec::new);
+        let done = self.run_handler(function, values, state, turn);
+        let mut running = self.running.borrow_mut();
+        let (timeouts, done) = (running.timeouts.take(), done?);
         // A closure in a constant can do what the call graph does not show.
-        if !done.drew
+        if (!done.drew || timeouts.is_some())
             && running.refusal.is_none()
             && running.printed.is_empty()
             && running.looked_at.get() == LookedAt::States
         {
             let state = (!state.is(&before)).then(|| state.clone());
-            let handled = Handled { state, effects: done.effects.clone() };
+            let handled =
+                Handled { state, effects: done.effects.clone(), timeouts: timeouts.unwrap_or_default() };
             self.memo.borrow_mut().insert(
                 key,
                 &Outcome::Handled(Rc::new(handled)),

@@ -6,6 +6,8 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use crate::draws::Timeout;
+use crate::functions::LONGEST;
 use netsplit_sim::encode::Digest;
 
 use crate::data::Data;
@@ -28,10 +30,11 @@ pub(super) enum Outcome {
 }
 
 /// What a handler has done.
-pub(super) struct Handled {
+pub(crate) struct Handled {
     /// `None` if it is unchanged.
     pub(super) state: Option<Data>,
-    pub(super) effects: Vec<Effect>,
+    pub(crate) effects: Vec<Effect>,
+    pub(crate) timeouts: Vec<Timeout>,
 }
 
 impl Handled {
@@ -42,7 +45,9 @@ impl Handled {
             Effect::Say { .. } => usize::MAX,
             _ => 0,
         });
+        let is_valid = |it: &Timeout| *it.millis.start() >= 1 && *it.millis.end() <= LONGEST;
         self.effects.len() <= MOST_EFFECTS
+            && self.timeouts.iter().all(is_valid)
             && sizes.all(|size| size <= LARGEST)
             && self.state.as_ref().is_none_or(|state| state.size() <= LARGEST)
     }

@@ -222,3 +222,30 @@ fn the_advice_for_this_in_a_closure_works() {
     assert!(error.ends_with("as in let log = this.log;"), "{error}");
     assert_eq!(result_of("this.log = [0]; let log = this.log; [1, 2].map(|s| log.len())"), "[1, 1]");
 }
+
+#[test]
+fn a_repeated_call_draws_its_timeouts_anew_and_any_other_draw_too() {
+    for body in [
+        r#"stop("t"); after(random(10, 9000), "t"); send(1, "m"); every(random(1, 50), "u")"#,
+        r#"after(1 + random(10, 9000), "t")"#,
+        r#"after(random(10, 9000), "t"); this.coin = random(1, 9000)"#,
+        r#"try { after(random(-4000, 4000), "t") } catch {} after(5, "u")"#,
+    ] {
+        let text = format!(
+            "fn on_t() {{ {body} }} fn on_u() {{}} fn on_m(from, m) {{ after(1, \"t\"); after(1, \"u\") }}"
+        );
+        let fresh = || Script::new(&text).expect(body);
+        let call = |script: &Script, seed| {
+            let draw = Draw::keyed(seed, Stream::Node(NodeId::server(0)), Purpose::Protocol(0), 0);
+            let timer = script.names().timers.iter().position(|name| name == "t").expect("it is there") as u8;
+            let mut state = Data::map();
+            let (done, draws) =
+                script.with_draws(vec![], || script.on_timer(timer, &mut state, Turn { draw, ..turn(0) }));
+            (done.expect(body), draws, state)
+        };
+        let used = fresh();
+        for seed in 0..8 {
+            assert_eq!(call(&used, seed), call(&fresh(), seed), "{body}");
+        }
+    }
+}
