@@ -4,7 +4,7 @@ use anyhow::Result as Anyhow;
 use netsplit_scenarios::link::{Opened, Position};
 use netsplit_scenarios::open::open;
 use netsplit_sim::id::Step;
-use netsplit_sim::run::{Progress as Moved, Run, Stopped};
+use netsplit_sim::run::{Limits, Progress as Moved, Run, Stopped};
 use netsplit_sim::time::SimTime;
 
 use crate::progress::Progress;
@@ -45,6 +45,14 @@ impl Target {
     /// Opens the run and advances it to the target.
     pub(crate) fn run(mut self, opened: &Opened) -> Anyhow<Box<dyn Run>> {
         let mut run = open(&opened.record)?;
+        self.reach(opened, &mut *run, &mut Progress::begin())?;
+        Ok(run)
+    }
+
+    /// The same for a caller that only measures the run, and never seeks back.
+    pub(crate) fn run_forward(mut self, opened: &Opened) -> Anyhow<Box<dyn Run>> {
+        let mut run = open(&opened.record)?;
+        run.limit(Limits::default().forward_only());
         self.reach(opened, &mut *run, &mut Progress::begin())?;
         Ok(run)
     }

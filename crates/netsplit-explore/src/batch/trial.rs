@@ -24,8 +24,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{Probe, Task};
 
-/// Nobody seeks in these runs, and the measures need no events.
-const SMALL: Limits = Limits { stride: 32_768, keyframe_bytes: 1 << 20, log_bytes: 1 << 20 };
+/// Without checks, a run needs hardly any of its events.
+const SMALL_LOG_BYTES: usize = 1 << 20;
 
 /// What was found out about one run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -100,9 +100,12 @@ impl Trial {
     /// Boots the run.
     pub fn begin(task: Task) -> Result<Self, OpenError> {
         let mut run = open(&task.record)?;
-        if task.probe.checks.is_none() {
-            run.limit(SMALL);
-        }
+        let limits = Limits::default().forward_only();
+        run.limit(if task.probe.checks.is_some() {
+            limits
+        } else {
+            Limits { log_bytes: SMALL_LOG_BYTES, ..limits }
+        });
         Ok(Self::of_run(run, task))
     }
 

@@ -254,6 +254,15 @@ impl Default for Limits {
     }
 }
 
+impl Limits {
+    /// For a run in which nobody seeks back: it keeps no keyframe but the first. The state of an overloaded run grows
+    /// with its queues, so copying it again and again would take quadratic time.
+    #[must_use]
+    pub fn forward_only(self) -> Self {
+        Self { stride: 1 << 48, ..self }
+    }
+}
+
 /// A run's memory use and eviction counts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Memory {

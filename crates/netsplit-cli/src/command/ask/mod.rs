@@ -55,7 +55,7 @@ pub(super) fn ask(arguments: &AskArguments, out: &mut dyn Write, err: &mut dyn W
     }
     let mut correctness = Correctness::new(&arguments.judge.judge, &opened.record);
     let until = set_up(arguments, &mut opened, err)?;
-    let run = Target::settle(None, until, &mut opened).run(&opened)?;
+    let run = Target::settle(None, until, &mut opened).run_forward(&opened)?;
     arguments.system.fault.check_struck(&*run)?;
 
     let (answers, graph) = (Answers::of(&*run), run.map().map(MapRun::graph));
