@@ -124,6 +124,11 @@ parts! {
         verdicts: fn(&Summary, &AppHandle, Side) -> Html = stage::verdicts::verdicts,
     }
 
+    /// The explanation of a verdict or a request. It is the next thing that a visitor asks for after a first wall.
+    EXPLANATION: ExplanationPart = explanation in why {
+        panel: Panel = panel::explanation::panel,
+    }
+
     /// Playing and editing a sequence. It has a split of its own, so that no lab waits for it, and it for no lab.
     SEQUENCES: Sequences = sequences in sequences {
         needs: fn(&str) -> Result<(), Missing> = sequence::opening::needs,
@@ -216,7 +221,6 @@ parts! {
         space_time_tools: fn(&AppHandle) -> Html = spacetime::tools,
         history: Panel = panel::history,
         change_history: fn(&mut Model, HistoryViewChange) -> Effects = Model::change_history,
-        explanation: Panel = panel::explanation::panel,
         traces: Panel = crate::panel::trace::panel,
         graph_details: Panel = crate::panel::trace::inspector::details,
         metrics: Panel = panel::metrics,

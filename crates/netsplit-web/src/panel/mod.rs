@@ -39,7 +39,7 @@ use self::metrics::{ChartsPanel, MetricsPanel};
 use self::spacetime::SpaceTimePanel;
 use crate::browser::frame_schedule::PartRevisions;
 use crate::browser::loading::need;
-use crate::parts::{ANALYSIS, CONTROLS, LESSONS};
+use crate::parts::{ANALYSIS, CONTROLS, EXPLANATION, LESSONS};
 use crate::state::model::Model;
 use crate::state::model::ui::diagram::Diagram;
 use crate::state::model::ui::history_view::HistoryViewState;
@@ -231,7 +231,7 @@ fn sheet(props: &DetailsProps) -> Html {
 
 /// An explanation takes the place of the tabs too, because closing it leads back to them.
 fn explained(props: &DetailsProps) -> Html {
-    need(&ANALYSIS).map(|part| (part.explanation)(props)).unwrap_or_default()
+    need(&EXPLANATION).map(|part| (part.panel)(props)).unwrap_or_default()
 }
 
 fn task_sheet(props: &DetailsProps, task: Panel) -> Html {

@@ -4,10 +4,14 @@
 use netsplit_parts::Missing;
 
 use super::{Effects, Model, Ui};
-use crate::parts::{CHECKERS, CONTROLS, DIALOGS, GOALS, LAB, SEQUENCES, WORK, WRITING};
+use crate::parts::{CHECKERS, CONTROLS, DIALOGS, EXPLANATION, GOALS, LAB, SEQUENCES, WORK, WRITING};
 use crate::state::msg::{Msg, Origin};
 
 impl Msg {
+    fn explains(&self) -> bool {
+        matches!(self, Self::Explain(..) | Self::ExplainResult(_))
+    }
+
     /// Whether it asks for something else than what is open.
     pub(crate) fn opens(&self) -> bool {
         matches!(self, Self::Open(..) | Self::OpenDocument { .. } | Self::OpenImported { .. })
@@ -48,6 +52,8 @@ impl Model {
             .chain(WRITING.get().err().filter(|_| controls.is_none() && self.sequence().is_some()))
             // A figure loads only what it asks for.
             .chain(WORK.get().err().filter(|_| controls.is_none() && self.sequence().is_some()))
+            // Otherwise it would be requested only once the controls have handled the tap.
+            .chain(EXPLANATION.get().err().filter(|_| self.ui.waiting.iter().any(|(_, msg)| msg.explains())))
             .chain(goals)
             .chain(parting)
             .collect()
