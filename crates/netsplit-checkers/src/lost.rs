@@ -117,8 +117,9 @@ impl Causes {
     fn of(history: &History) -> Option<Self> {
         let events = Arc::new(Events::new(history, &Sessions::default(), &answers(history)).ok()?);
         let clocks = Clocks::new(&events, &vec![true; events.all.len()], &[]).ok()?;
-        let events = events.all.iter().zip(0..).map(|(event, id)| (event.row, id)).collect();
-        Some(Self { events, clocks })
+        let mut by_row = BTreeMap::new();
+        by_row.extend(events.all.iter().zip(0..).map(|(event, id)| (event.row, id)));
+        Some(Self { events: by_row, clocks })
     }
 
     fn precedes(&self, first: Row, then: Row) -> bool {
@@ -139,7 +140,9 @@ impl<'a> LossAnalysis<'a> {
                 writes.entry(operation.key).or_default().push(row);
             }
         }
-        let places = order.into_iter().flat_map(|order| order.0.iter().copied().zip(0..)).collect();
+        // Collecting would add a sort to the page.
+        let mut places = BTreeMap::new();
+        places.extend(order.into_iter().flat_map(|order| order.0.iter().copied().zip(0..)));
         Self { history, finals, places, causes, writes }
     }
 

@@ -264,7 +264,7 @@ impl<T: Clone> Siblings<T> {
         let own = self.versions().iter().filter(|version| !other.overtakes(version));
         let theirs = other.versions().iter().filter(|version| !self.has_or_follows(version));
         let mut versions: Vec<_> = own.chain(theirs).cloned().collect();
-        versions.sort_unstable_by_key(|version| version.dot);
+        tiny_sort::stable::sort_by_key(&mut versions, |version| version.dot);
         Self(Some(versions.into()), Cell::Dotted)
     }
 }

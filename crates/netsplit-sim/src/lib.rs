@@ -2,7 +2,7 @@
 //!
 //! | concept | module |
 //! |---|---|
-//! | virtual time, identifiers, digests, memory usage | [`time`], [`id`], [`encode`], [`footprint`] |
+//! | virtual time, identifiers, digests, memory usage, B-trees | [`time`], [`id`], [`encode`], [`footprint`], [`collections`] |
 //! | keyed randomness and delay models | [`random`], [`latency`] |
 //! | the protocol interface, and what handlers may do | [`protocol`], [`context`], [`note`] |
 //! | a protocol's self-description | [`describe`], [`property`] |
@@ -32,6 +32,7 @@ extern crate self as netsplit_sim;
 pub mod availability;
 pub mod bounded;
 pub mod clock;
+pub mod collections;
 pub mod conditions;
 pub mod context;
 pub mod describe;

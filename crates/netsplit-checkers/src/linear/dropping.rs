@@ -26,7 +26,9 @@ impl Minimiser {
     /// The dropped operations plus the next chunk, or `None` if nothing is left to try.
     pub(crate) fn attempt(&self) -> Option<BTreeSet<OpId>> {
         let chunk = self.units.get(self.at..self.end()).filter(|chunk| !chunk.is_empty())?;
-        Some(self.gone.iter().chain(chunk.iter().flatten()).copied().collect())
+        let mut gone = self.gone.clone();
+        gone.extend(chunk.iter().flatten());
+        Some(gone)
     }
 
     fn end(&self) -> usize {

@@ -50,7 +50,9 @@ impl ReadCheck {
         let is_read = |row: &Row| operations[*row].request == Request::Read && happened(&operations[*row]);
         let mut reads: Vec<Row> = (0..operations.len()).filter(is_read).collect();
         tiny_sort::stable::sort_by_key(&mut reads, |row| std::cmp::Reverse((operations[*row].called, *row)));
-        let ended = writes.0.iter().map(|(key, of_key)| (*key, Ended::of(history, of_key))).collect();
+        // Collecting would add a sort to the page.
+        let mut ended = BTreeMap::new();
+        ended.extend(writes.0.iter().map(|(key, of_key)| (*key, Ended::of(history, of_key))));
         Self { model, sessions, writes, reads, ended, found: None }
     }
 

@@ -86,7 +86,10 @@ impl fmt::Display for Tag {
 
 impl fmt::Display for Stamp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:.3} ms, {:#}", self.time.0 as f64 / 1e6, self.node)
+        // Formatting a float would add 19 kB to the CAP lab.
+        let (sign, micros) =
+            (if self.time.0 < 0 { "-" } else { "" }, (self.time.0.unsigned_abs() + 500) / 1_000);
+        write!(f, "{sign}{}.{:03} ms, {:#}", micros / 1_000, micros % 1_000, self.node)
     }
 }
 
@@ -96,6 +99,15 @@ mod tests {
 
     fn id(client: u16, serial: u32) -> Option<OpId> {
         Some(OpId { client: NodeId::client(client), serial: Serial(serial) })
+    }
+
+    #[test]
+    fn a_stamp_is_shown_in_milliseconds_to_the_nearest_microsecond() {
+        let shown = |nanos| Stamp { time: LocalTime(nanos), node: NodeId::server(0) }.to_string();
+        assert_eq!(
+            [shown(12_004_600), shown(-999_600), shown(0)],
+            ["12.005 ms, n1", "-1.000 ms, n1", "0.000 ms, n1"]
+        );
     }
 
     #[test]

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_checkers::history::{History, Row};
 use netsplit_checkers::lost::{self, Finals, WriteFate};
+use netsplit_sim::collections::inserted;
 use netsplit_sim::describe::Replicas;
 use netsplit_sim::history::{Function, OpRow, Outcome, Value};
 use netsplit_sim::id::Step;
@@ -55,7 +56,7 @@ impl Tail<'_> {
 
 impl LastWrites {
     pub(super) fn of(rows: &[OpRow], step: Step, replicas: &Replicas) -> Self {
-        let mut tails = BTreeMap::from_iter(replicas.iter().filter_map(|(key, all)| {
+        let mut tails: BTreeMap<_, _> = inserted(replicas.iter().filter_map(|(key, all)| {
             let held = all.values().next().filter(|first| all.values().all(|other| other == *first))?;
             Some((*key, Tail { held, ..Tail::default() }))
         }));
@@ -78,7 +79,7 @@ impl LastWrites {
         Self {
             history: History::new(operations).expect("a part of a history is a history"),
             rows: kept,
-            finals: judge::finals(&tails.keys().map(|key| (*key, replicas[key].clone())).collect()),
+            finals: judge::finals(&inserted(tails.keys().map(|key| (*key, replicas[key].clone())))),
             hidden: hidden_losses(rows, step, replicas),
         }
     }
@@ -109,9 +110,9 @@ impl LastWrites {
 /// For each of these writes, the first read of it by each of their processes, and by any other. They show that a write
 /// without an answer took effect, and which writes knew of it.
 fn reads_of(writes: &[Row], rows: &[OpRow], step: Step) -> Vec<Row> {
-    let writers = BTreeSet::from_iter(writes.iter().map(|write| rows[*write].process));
-    let written =
-        BTreeSet::from_iter(writes.iter().map(|it| (rows[*it].operation.key, rows[*it].operation.value)));
+    let writers: BTreeSet<_> = inserted(writes.iter().map(|write| rows[*write].process));
+    let written: BTreeSet<_> =
+        inserted(writes.iter().map(|it| (rows[*it].operation.key, rows[*it].operation.value)));
     let mut seen = BTreeSet::new();
     let mut is_first = |row: &OpRow| {
         let Some((_, Outcome::Ok(value))) = row.returned_by(step) else { return false };

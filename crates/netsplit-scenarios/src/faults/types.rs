@@ -1,5 +1,6 @@
 //! The types of the faults in a schedule, to compare with what a protocol tolerates.
 
+use netsplit_sim::collections::inserted;
 use netsplit_sim::intervention::{CrashKind, Intervention, Scheduled};
 use netsplit_words::say;
 
@@ -26,7 +27,7 @@ pub fn fault_types(script: &[Scheduled]) -> FaultTypes {
         Intervention::ClockOffset(..) | Intervention::ClockDrift(..) => Some(FaultType::Clock),
         _ => None,
     });
-    types.collect()
+    inserted(types)
 }
 
 /// The labels of these types, as a list in a sentence.

@@ -3,6 +3,7 @@
 use netsplit_checkers::model::Model;
 use netsplit_checkers::verdict::Consistency;
 use netsplit_protocols::script;
+use netsplit_sim::collections::inserted;
 use netsplit_sim::conditions::system_model::Delivery::{FairLossy, Reliable};
 use netsplit_sim::conditions::system_model::Failures::{Byzantine, CrashRecovery, CrashStop};
 use netsplit_sim::conditions::system_model::Timing::{Asynchronous, PartiallySynchronous, Synchronous};
@@ -58,7 +59,7 @@ fn declared(record: &RunRecord) -> Result<Tolerance, UnknownName> {
     let constant = |name| source::constant(&record.scenario, name);
     let types =
         |name| constant(name).map(|names| names.iter().map(|name| name.parse()).collect()).transpose();
-    let safety: FaultTypes = types("SAFE_DESPITE")?.map_or_else(|| USUAL.into(), with_implied);
+    let safety: FaultTypes = types("SAFE_DESPITE")?.map_or_else(|| inserted(USUAL), with_implied);
     let liveness = types("LIVE_DESPITE")?.map_or_else(|| safety.clone(), with_implied);
     let consistency = match constant("CONSISTENCY").as_deref() {
         Some([name]) if name == "none" => None,

@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use std::str::FromStr;
 
 use netsplit_checkers::verdict::Consistency;
+use netsplit_sim::collections::inserted;
 use netsplit_sim::conditions::system_model::{Delivery, Failures, Timing};
 use netsplit_words::{say, told, word};
 use serde::{Deserialize, Serialize};
@@ -154,7 +155,7 @@ impl Tolerance {
     pub(crate) fn promised(scenario: &Scenario, consistency: Option<Consistency>) -> Self {
         let promises = promises(scenario);
         let despite = |is_safety: bool| {
-            let mut faults = FaultTypes::from_iter(USUAL.into_iter().chain([PowerLoss]));
+            let mut faults: FaultTypes = inserted(USUAL.into_iter().chain([PowerLoss]));
             for (timing, delivery, failures) in
                 promises.iter().filter(|promise| promise.is_safety == is_safety).map(|promise| promise.needs)
             {

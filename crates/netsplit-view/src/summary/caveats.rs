@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::registry::judge;
+use netsplit_sim::collections::inserted;
 use netsplit_sim::history::Outcome;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
@@ -89,7 +90,7 @@ fn unsupported(run: &dyn Run, scenario: &Scenario) -> Vec<Finding> {
     let (supported, protocol) = (judge::supported(run, scenario), run.about().title);
     let rows = run.early_history().into_iter().flat_map(|(_, rows)| rows).chain(run.history());
     let asked = rows.clone().map(|row| row.operation.function);
-    let missing = BTreeSet::from_iter(asked.filter(|function| !supported.contains(function)));
+    let missing: BTreeSet<_> = inserted(asked.filter(|function| !supported.contains(function)));
     let mut findings = Vec::from_iter(missing.into_iter().map(|function| {
         let names = Vec::from_iter(supported.iter().map(|it| format::function(*it).to_owned()));
         let mut detail = if names.is_empty() {

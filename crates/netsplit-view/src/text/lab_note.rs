@@ -1,7 +1,8 @@
 //! What a lab says in place of the narration: why a wall shows nothing, or that it waits for the user.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
+use netsplit_sim::collections::inserted;
 use netsplit_sim::describe::{Mark, shown_value};
 use netsplit_sim::history::{Function, OpRow, Outcome};
 use netsplit_sim::id::{Link, NodeId};
@@ -154,7 +155,7 @@ fn cut_off(run: &dyn Run, layout: &Layout, size: u16) -> BTreeSet<NodeId> {
 
 fn around(side: &BTreeSet<NodeId>, layout: &Layout) -> Partition {
     let sides = layout.topology().everyone().map(|id| (id, usize::from(side.contains(&id))));
-    groups::sketch_for_groups(&BTreeMap::from_iter(sides), layout)
+    groups::sketch_for_groups(&inserted(sides), layout)
 }
 
 /// If the user's latest write has overlapped an automatic one, a read of either value is not stale.

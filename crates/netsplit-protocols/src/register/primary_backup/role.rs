@@ -3,6 +3,7 @@
 
 use std::collections::VecDeque;
 
+use netsplit_sim::collections::inserted;
 use netsplit_sim::encode::Encode;
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::NodeId;
@@ -91,7 +92,7 @@ impl Server {
             self.replica_role = Some(ReplicaRole::Primary(Primary { members, number, ..Primary::default() }));
             if has_run {
                 // The primary's last write may not have been sent.
-                self.behind = ctx.peers().map(|backup| (backup, Place::default())).collect();
+                self.behind = inserted(ctx.peers().map(|backup| (backup, Place::default())));
             }
             self.send_heartbeats(ctx);
         } else {
