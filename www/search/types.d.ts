@@ -7,7 +7,7 @@ interface JobRequest {
   id: number;
   /** The documents whose protocols the runs need. */
   records: [string, ...string[]];
-  /** Set for a search, which varies the first record. */
+  /** Set for a search, which varies the first record, and for a solution that is being graded. */
   options: string | null;
   /** The URL of the page's translation table; null for English. */
   words: string | null;

@@ -159,6 +159,52 @@ async fn on_a_phone_in_a_hurry() {
     .await;
 }
 
+/// Raises the lab's wall as soon as the lab is complete, and asks for the first explanation that it offers.
+const FIRST_WALL: &str = "{
+    const find = (selector) => document.querySelector(selector);
+    const steps = [
+      ['invited', () => seen.complete && find('.invitation')],
+      ['cut', () => seen.wall],
+      ['asked', () => find('.outcome[data-why]')],
+      ['explained', () => find('.explanation-save:enabled')],
+    ];
+    const look = () => {
+      const [name, isDue] = steps.find(([name]) => !seen[name]) ?? [];
+      const due = isDue?.();
+      if (due) seen[name] = performance.now();
+      if (name === 'invited' || name === 'asked') due?.click?.();
+      requestAnimationFrame(look);
+    };
+    look();
+  }";
+const OF_FIRST_WALL: [Figure; 3] = [
+    ("cut", "the wall stands, after the tap", "ms"),
+    ("asked", "Why? is offered, after the wall", "ms"),
+    ("explained", "the explanation is shown, after the tap", "ms"),
+];
+
+#[tokio::test]
+async fn on_a_phone_with_a_first_wall() {
+    tell_within(LONGEST, "figures-first-wall", async |story| {
+        let site = Site::with_page("figures-first-wall", "/");
+        for (way, suffix, awaited) in [LABS[0], LABS[1], LABS[3]] {
+            let mut seen = Vec::new();
+            for _ in 0..TIMES {
+                let page = watched(story, awaited).await;
+                page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": FIRST_WALL })).await;
+                page.be_a_phone().await;
+                page.visit(&site.url(suffix)).await;
+                page.until("the wall stands", "seen.cut").await;
+                page.until("the explanation is shown", "seen.explained").await;
+                let waits = "({ cut: seen.wall - seen.invited, asked: seen.asked - seen.wall, explained: seen.explained - seen.asked })";
+                seen.push(page.look(waits).await);
+            }
+            keep(&rows(way, &OF_FIRST_WALL, &seen), PHONE);
+        }
+    })
+    .await;
+}
+
 async fn watched(story: &Story, awaited: &[&str]) -> Page {
     let page = story.fresh_alone().await;
     let source = format!("window.awaited = {}; {WATCH}", json!(awaited));

@@ -178,6 +178,24 @@ async fn a_wall_that_is_dropped_before_the_verdicts_have_arrived_is_judged_when_
 }
 
 #[tokio::test]
+async fn a_first_wall_is_explained_without_the_large_splits_and_a_tap_waits_for_its_own() {
+    tell("first-files-why", async |story| {
+        let page = slow_for(story, "/split_(analysis|dialogs|lessons)/").await;
+        page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": hold("/split_why/") }))
+            .await;
+        page.visit(&format!("{}{CAP}", address())).await;
+        page.until("the lab is complete", "all('.outcome')[0] && all('.invitation')[0]").await;
+        page.script("all('.invitation')[0].click();").await;
+        page.until("a verdict offers its explanation", "all('.outcome[data-why]')[0]").await;
+        page.script("all('.outcome[data-why]')[0].click();").await;
+        page.until("the page waits", "!isPlaying() && document.body.matches('[aria-busy=true]')").await;
+        page.script("release();").await;
+        page.until("the explanation is shown", "all('.explanation-save:enabled')[0]").await;
+    })
+    .await;
+}
+
+#[tokio::test]
 async fn a_lab_whose_verdicts_cannot_be_had_says_so_and_can_try_again() {
     tell("first-files-lost-verdicts", async |story| {
         story.fails_on_purpose();
