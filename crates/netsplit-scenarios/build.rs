@@ -1,7 +1,8 @@
 //! Finds the gallery, the lessons and the exercises: every `gallery/<protocol>/<name>.json`, `lessons/<name>.md`
 //! and `exercises/<name>.json` becomes one entry of a table.
 //!
-//! The page embeds the scenarios without their expectations, which only tests read. A scenario loads with its protocol.
+//! The page embeds the scenarios without their expectations, which only tests read. A scenario loads with its protocol,
+//! unless it [loads apart](loads_apart).
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -42,10 +43,11 @@ fn main() {
 
 fn write_gallery(items: &[Item]) {
     let (mut table, mut documents) = (String::new(), BTreeMap::<String, Vec<String>>::new());
+    let mut apart = Vec::new();
     for (position, item) in items.iter().enumerate() {
-        let of_protocol = documents.entry(protocol(item)).or_default();
-        table += &entry(item, position, of_protocol.len());
-        of_protocol.extend(item.earlier.iter().chain([&item.document]).map(embedded));
+        let list = if loads_apart(item) { &mut apart } else { documents.entry(protocol(item)).or_default() };
+        table += &entry(item, position, list.len());
+        list.extend(item.earlier.iter().chain([&item.document]).map(embedded));
     }
     let arm = |(protocol, documents)| format!("b{protocol:?} => &{documents:?},\n");
     let arms: String = documents.iter().map(arm).collect();
@@ -53,7 +55,8 @@ fn write_gallery(items: &[Item]) {
     write(
         "gallery.rs",
         &format!(
-            "static ITEMS: &[GalleryItem] = &[\n{table}];\nstatic SUMMARIES: &[&str] = &{summaries:?};\n"
+            "static ITEMS: &[GalleryItem] = &[\n{table}];\nstatic SUMMARIES: &[&str] = &{summaries:?};\n\
+             const DOCUMENTS_APART: &[&str] = &{apart:?};\n"
         ),
     );
     let documents = format!(
@@ -62,6 +65,11 @@ fn write_gallery(items: &[Item]) {
          match protocol.as_bytes() {{\n{arms}_ => &[],\n}}\n}}\n"
     );
     write("documents.rs", &documents);
+}
+
+/// Raft has many scenarios, and the start page and every sequence on Raft need none but those of its lab.
+fn loads_apart(item: &Item) -> bool {
+    item.path.strip_prefix("raft/").is_some_and(|name| !["lab", "lab-etcd", "playground"].contains(&name))
 }
 
 /// A scenario is in the folder of its protocol.
@@ -257,13 +265,14 @@ fn text(item: &Item, field: &str) -> String {
 
 fn entry(item: &Item, position: usize, first: usize) -> String {
     format!(
-        "GalleryItem {{ path: {:?}, revision: {}, title: {:?}, topic: {:?}, level: {}, protocol: {:?}, position: {position}, first: {first} }},\n",
+        "GalleryItem {{ path: {:?}, revision: {}, title: {:?}, topic: {:?}, level: {}, protocol: {:?}, position: {position}, first: {first}, loads_apart: {} }},\n",
         item.path,
         item.earlier.len() + 1,
         text(item, "title"),
         text(item, "topic"),
         level_of(item),
         protocol(item),
+        loads_apart(item),
     )
 }
 

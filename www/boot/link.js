@@ -7,7 +7,8 @@
   /**
    * @type {{ bare: string, defaultProtocol: string, protocols: Record<string, string>, lessons: Record<string, string[]>,
    *   ofLab: string[], ofLesson: string, ofTranslation: string, ofSequence: string, sequences: Record<string, string>,
-   *   ofDiagram: string, withDiagram: string[], ofScript: string, ofTranscript: string, transcripts: string[] }}
+   *   ofDiagram: string, withDiagram: string[], ofScript: string, ofTranscript: string, transcripts: string[],
+   *   apart: { split: string, protocols: string[], except: string[] } }}
    */
   const table = JSON.parse(document.getElementById('link-table')?.textContent || '{}');
   const pictures = [.../** @type {NodeListOf<SVGElement>} */ (document.querySelectorAll('.shell-picture > svg'))];
@@ -17,7 +18,7 @@
 
   /**
    * @typedef {{ protocol?: string, lab?: string, nodes?: number, regions?: unknown }} RunDocument
-   * @typedef {{ protocol: string, isLab: boolean, picture?: SVGElement }} Run
+   * @typedef {{ protocol: string, isLab: boolean, picture?: SVGElement, loadsApart?: boolean }} Run
    */
 
   /** @param {SVGElement} picture */
@@ -30,7 +31,9 @@
   function ofGallery(name) {
     const [path] = name.split('@');
     const [picture] = [name, path].flatMap((wanted) => pictures.filter((it) => scenariosOf(it).includes(wanted)));
-    return { protocol: path.split('/')[0], isLab: Boolean(picture), picture };
+    const [protocol] = path.split('/');
+    const loadsApart = table.apart.protocols.includes(protocol) && !table.apart.except.includes(path);
+    return { protocol, isLab: Boolean(picture), picture, loadsApart };
   }
 
   /**
@@ -87,6 +90,7 @@
     const runs = await Promise.all([first, items.get('vs') || ''].filter(Boolean).map(runOf));
     const protocols = runs.length || lesson ? runs.map((run) => run.protocol) : [table.defaultProtocol];
     const splits = protocols.map((protocol) => table.protocols[protocol]);
+    if (runs.some((run) => run.loadsApart)) splits.push(table.apart.split);
     if (lesson) {
       const isTranslated = Boolean(netsplit.wordsFile());
       return { splits: splits.concat(table.ofLesson, table.lessons[lesson], isTranslated ? table.ofTranslation : []) };

@@ -41,6 +41,7 @@ async fn each_way_in_requests_its_splits_before_the_module_is_there_and_then_nee
             ("#scenario=quorum-replication/lab@1", json!(["quorums", "verdicts"])),
             (&own_lab, json!(["register", "verdicts"])),
             (&link::fragment(&json!({ "schema": 1 })), json!(["raft"])),
+            ("#scenario=raft/minority-leader@1", json!(["raft", "scenarios"])),
             (&link::fragment(&json!({ "protocol": "gossip" })), json!(["protocols"])),
             ("#scenario=register/cp-lab&vs=script/new-protocol", json!(["register", "script"])),
             ("#sequence=new-then-old", json!(["diagram", "quorums", "sequences"])),

@@ -8,6 +8,9 @@ use super::versions::SCHEMA;
 /// Why a document cannot be opened.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum OpenError {
+    /// The page has not loaded this scenario of the gallery.
+    #[error("{}", say!("this part of the page has not loaded yet"))]
+    NotLoaded,
     /// The document is not valid JSON.
     #[error("{}", say!("the JSON cannot be read at line {line}, column {column}; {cause}", line, column, cause))]
     NotJson {

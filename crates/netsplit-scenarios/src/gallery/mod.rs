@@ -11,9 +11,7 @@ pub mod search;
 #[cfg(test)]
 mod tests;
 
-use std::borrow::Cow;
-
-use serde_json::json;
+use netsplit_parts::{LazyPart, lazy};
 
 use crate::document::error::OpenError;
 use crate::document::run_record::RunRecord;
@@ -35,9 +33,15 @@ pub struct GalleryItem {
     pub(crate) protocol: &'static str,
     /// Its position in `SUMMARIES`, which only lazily loaded parts reach.
     position: usize,
-    /// The position of its first revision among its protocol's documents. The later ones follow it.
+    /// The position of its first revision among the documents that load together. The later ones follow it.
     first: usize,
+    /// Whether it is among the [`SCENARIOS`], and does not load with its protocol.
+    pub loads_apart: bool,
 }
+
+/// The documents that load apart from their protocol.
+pub static SCENARIOS: LazyPart<&[&str]> =
+    lazy!(scenarios in scenarios: &'static [&'static str] = DOCUMENTS_APART);
 
 impl GalleryItem {
     /// A summary of at most three sentences.
@@ -47,21 +51,23 @@ impl GalleryItem {
 
     /// The scenario's run record.
     pub fn record(&self) -> Result<RunRecord, OpenError> {
-        RunRecord::from_json(&self.document(self.revision))
+        self.open(self.revision)
     }
 
-    /// The document of a revision that exists. Until its protocol is loaded, the document names only that, and
-    /// does not open.
-    pub(crate) fn document(&self, revision: u32) -> Cow<'static, str> {
-        match registry::find(self.protocol) {
-            Some(protocol) => protocol.documents[self.first + revision as usize - 1].into(),
-            None => json!({ "protocol": self.protocol }).to_string().into(),
-        }
+    /// The document of a revision that exists, once it has loaded.
+    pub(crate) fn document(&self, revision: u32) -> Option<&'static str> {
+        let all =
+            if self.loads_apart { SCENARIOS.get().ok()? } else { &registry::find(self.protocol)?.documents };
+        Some(all[self.first + revision as usize - 1])
+    }
+
+    fn open(&self, revision: u32) -> Result<RunRecord, OpenError> {
+        RunRecord::from_json(self.document(revision).ok_or(OpenError::NotLoaded)?)
     }
 
     /// The run record at this revision; `None` if the revision never existed.
     pub fn record_at(&self, revision: u32) -> Option<Result<RunRecord, OpenError>> {
-        (1..=self.revision).contains(&revision).then(|| RunRecord::from_json(&self.document(revision)))
+        (1..=self.revision).contains(&revision).then(|| self.open(revision))
     }
 }
 

@@ -20,10 +20,11 @@ use crate::{gallery, lesson, registry};
 /// The protocol of a document that names none.
 pub const DEFAULT_PROTOCOL: &str = "raft";
 
-/// The lazily loaded part of each protocol, those of the classics, and the player of sequences.
+/// The lazily loaded part of each protocol, those of the classics and the gallery, and the player of sequences.
 pub fn parts() -> impl Iterator<Item = &'static dyn AnyPart> {
     registry::names().filter_map(registry::part).chain([
-        &LAZY_CLASSICS as &dyn AnyPart,
+        &gallery::SCENARIOS as &dyn AnyPart,
+        &LAZY_CLASSICS,
         &EARLIER_CLASSICS,
         &PLAYER,
         &sequence_scripts::SYSTEMS,
@@ -101,10 +102,11 @@ pub fn protocol_parts() -> impl Iterator<Item = (&'static str, &'static dyn AnyP
 pub fn lesson_parts(name: &str) -> impl Iterator<Item = &'static dyn AnyPart> {
     protocols_of_lesson(name)
         .into_iter()
-        .flat_map(|named| registry::part(&named.protocol).into_iter().chain(named.players()))
+        .flat_map(|named| registry::part(&named.protocol).into_iter().chain(named.further_parts()))
 }
 
 /// The protocol that a document names.
+#[derive(Default)]
 pub(crate) struct Named {
     pub(crate) protocol: String,
     /// Its script, or the name of a classic.
@@ -113,6 +115,8 @@ pub(crate) struct Named {
     named_script: Option<String>,
     is_sequence: bool,
     is_transcript: bool,
+    /// Whether it is a scenario of the gallery that does not load with its protocol.
+    loads_apart: bool,
 }
 
 impl Named {
@@ -120,22 +124,23 @@ impl Named {
         let protocol = on_demand::protocol_of(text).unwrap_or(DEFAULT_PROTOCOL).to_owned();
         Self {
             protocol,
-            code: None,
             named_script: textbooks::script_name(text),
             is_sequence: true,
             is_transcript: textbooks::transcript_name(text).is_some(),
+            ..Self::default()
         }
     }
 
-    fn players(&self) -> impl Iterator<Item = &'static dyn AnyPart> + use<> {
+    fn further_parts(&self) -> impl Iterator<Item = &'static dyn AnyPart> + use<> {
         let transcriber = self.is_transcript.then_some(&TRANSCRIBER as &dyn AnyPart);
-        self.is_sequence.then_some(&PLAYER as &dyn AnyPart).into_iter().chain(transcriber)
+        let scenarios = self.loads_apart.then_some(&gallery::SCENARIOS as &dyn AnyPart);
+        self.is_sequence.then_some(&PLAYER as &dyn AnyPart).into_iter().chain(transcriber).chain(scenarios)
     }
 
     fn missing(&self) -> Option<Missing> {
         registry::part(&self.protocol)?
             .missing()
-            .or_else(|| self.players().find_map(AnyPart::missing))
+            .or_else(|| self.further_parts().find_map(AnyPart::missing))
             .or_else(|| {
                 if let Some(name) = &self.named_script {
                     return sequence_scripts::missing(name);
@@ -198,7 +203,10 @@ fn protocols_of_revisions(scenario: &str) -> impl Iterator<Item = Named> {
 fn protocol_of_item(path: &str, revision: Option<u32>) -> Option<Named> {
     let item = gallery::find(path)?;
     let revision = revision.unwrap_or(item.revision);
-    (1..=item.revision).contains(&revision).then(|| protocol_in(&item.document(revision)))?
+    let document = (1..=item.revision).contains(&revision).then(|| item.document(revision))?;
+    // Until the document has loaded, only its protocol is known.
+    let known = || Some(Named { protocol: item.protocol.to_owned(), ..Named::default() });
+    Some(Named { loads_apart: item.loads_apart, ..document.map_or_else(known, protocol_in)? })
 }
 
 /// A document that names no protocol uses the default one. An exercise names it in its scenario.
@@ -215,7 +223,7 @@ fn protocol_in(document: &str) -> Option<Named> {
         code: text(&scenario["params"]["code"]),
         named_script: scenario["sequence"]["text"].as_str().and_then(textbooks::script_name),
         is_sequence: scenario.get("sequence").is_some(),
-        is_transcript: false,
+        ..Named::default()
     })
 }
 
@@ -232,6 +240,8 @@ pub fn is_opened_by(fragment: &str) -> bool {
 mod tests {
     use super::{protocols_of, protocols_of_lesson};
     use crate::document::run_record::RunRecord;
+    use crate::gallery::FIRST;
+    use crate::gallery::labs::LABS;
     use crate::link::codec;
     use crate::link::fragment::parse_fragment;
 
@@ -253,6 +263,17 @@ mod tests {
             assert_eq!(named_by(fragment), [opened.as_str()], "{fragment}");
         }
         assert_eq!(named_by("#lesson=cap"), [""; 0]);
+    }
+
+    #[test]
+    fn a_link_needs_the_further_scenarios_of_raft_unless_it_names_one_that_a_lab_opens() {
+        let needs_them = |path| {
+            protocols_of(&parse_fragment(&format!("#scenario={path}")).unwrap()).any(|it| it.loads_apart)
+        };
+        assert!(needs_them("raft/minority-leader@1"));
+        let of_labs =
+            LABS.iter().flat_map(|lab| lab.paths.iter().copied().chain(lab.real.map(|real| real.path)));
+        assert!(!of_labs.chain([FIRST]).any(needs_them));
     }
 
     #[test]

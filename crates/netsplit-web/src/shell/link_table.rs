@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use expect_test::expect_file;
 use netsplit_parts::AnyPart;
-use netsplit_scenarios::gallery::labs;
+use netsplit_scenarios::gallery::{self, labs};
 use netsplit_scenarios::input::needs;
 use netsplit_scenarios::lesson;
 use netsplit_scenarios::sequence::examples;
@@ -18,7 +18,13 @@ fn the_table_has_the_splits_of_every_protocol_and_lesson() {
     let protocols = BTreeMap::from_iter(needs::protocol_parts().map(|(name, part)| (name, part.split())));
     let of_lesson = |name| BTreeSet::from_iter(needs::lesson_parts(name).map(AnyPart::split));
     let lessons = BTreeMap::from_iter(lesson::all().iter().map(|item| (item.name, of_lesson(item.name))));
+    let (apart, others): (Vec<_>, Vec<_>) = gallery::gallery().iter().partition(|item| item.loads_apart);
+    let folder = |path: &'static str| path.split('/').next();
+    let folders = BTreeSet::from_iter(apart.iter().map(|item| folder(item.path)));
+    let except =
+        Vec::from_iter(others.iter().map(|item| item.path).filter(|path| folders.contains(&folder(path))));
     let table = json!({
+        "apart": { "split": gallery::SCENARIOS.split(), "protocols": folders, "except": except },
         "bare": labs::OPENING,
         "defaultProtocol": needs::DEFAULT_PROTOCOL,
         "protocols": protocols,

@@ -54,7 +54,7 @@ impl Engine {
         *self = Self::default();
         match serde_json::from_str(options)? {
             Source::Search(options) => {
-                self.search = Some(Search::new(&RunRecord::from_json(record)?, &options)?)
+                self.search = Some(Search::new(&RunRecord::from_json(record)?, &options)?);
             }
             Source::Solution { exercise, text, seed } => {
                 let grader = Grader::new(&Exercise::from_json(&exercise)?, &text, seed);
