@@ -48,6 +48,10 @@ impl Grade {
         Self { has_passed: false, runs: 0, reason: failure.sentence.clone(), failure: Some(failure) }
     }
 
+    fn with_runs_of(self, stages: &[Stage]) -> Self {
+        Self { runs: stages.iter().map(Stage::runs).sum(), ..self }
+    }
+
     fn followed_by(self, next: Self) -> Self {
         if !self.has_passed {
             return self;
@@ -101,28 +105,25 @@ impl Grader {
         let mut stages = Vec::from_iter(self.runs.stages.iter().map(Stage::new));
         let grade = self.all_searches(&mut stages).await;
         self.runs.close();
-        match grade {
-            Ok(grade) => Grade { runs: grade.runs + stages.iter().map(Stage::runs).sum::<u64>(), ..grade },
-            Err(error) => Grade::refused(&error),
-        }
+        grade.unwrap_or_else(|error| Grade::refused(&error))
     }
 
     async fn all_searches(&self, stages: &mut [Stage]) -> Result<Grade, FindError> {
         let [early @ .., last] = ROUNDS;
         for runs in early {
             if let Some(failed) = stages::failure_in_round(runs, stages, &self.runs).await {
-                return Ok(failed);
+                return Ok(failed.with_runs_of(stages));
             }
         }
         // These take one thread, so they come while helpers have most of the random runs before them.
         let exhaustive = self.exhaustive_searches().await?;
         if let Some(failed) = exhaustive.iter().find(|grade| grade.failure.is_some()) {
-            return Ok(failed.clone());
+            return Ok(Grade::passed("").with_runs_of(stages).followed_by(failed.clone()));
         }
         if let Some(failed) = stages::failure_in_round(last, stages, &self.runs).await {
-            return Ok(failed);
+            return Ok(failed.with_runs_of(stages));
         }
-        let random = stages::without_failure(&self.exercise, stages).await?;
+        let random = stages::without_failure(&self.exercise, stages).await?.with_runs_of(stages);
         Ok(exhaustive.into_iter().fold(random, Grade::followed_by))
     }
 
