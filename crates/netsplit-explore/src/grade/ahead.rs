@@ -181,14 +181,18 @@ impl RunQueue {
 mod tests {
     use netsplit_scenarios::exercise::{Exercise, shipped};
     use netsplit_scenarios::pausing::{advance, finish};
+    use serde_json::Value;
 
     use super::super::{Grade, Grader, grade};
     use super::Loan;
 
-    const RIGHT: &str = include_str!("../../../../tests/exercises/lamports-clock.rhai");
+    const RIGHT: &str = include_str!("../../../../tests/exercises/two-phase-commit.rhai");
 
     fn exercise() -> Exercise {
-        Exercise::from_json(shipped::document("lamports-clock").unwrap()).unwrap()
+        let mut document: Value =
+            serde_json::from_str(shipped::document("two-phase-commit").unwrap()).unwrap();
+        document["runs"] = 25.into();
+        Exercise::from_json(&document.to_string()).unwrap()
     }
 
     /// Grades with a helper that takes three runs at each of the first pauses, and does this with each.
@@ -208,11 +212,19 @@ mod tests {
     #[test]
     fn a_grade_is_the_same_whatever_helpers_do() {
         let right = exercise().text_in(RIGHT).to_owned();
-        let costly = right.replacen("fn start() {", "fn start() { for _ in 0..150000 {}", 1);
+        // Each run stays within the first budget, and a few together exceed it. A character is charged like the longest
+        // string, and takes no time.
+        let waste = r#"fn on_resend() { let s = ""; s.pad(60000, 'x'); for i in 0..90 { let c = 'a'; }"#;
+        let costly = right.replacen("fn on_resend() {", waste, 1);
         let skeleton = exercise().skeleton().to_owned();
-        for (text, passes) in [(&right, true), (&skeleton, false), (&costly, false)] {
+        for (text, reason) in
+            [(&right, "Nothing found"), (&skeleton, "is violated"), (&costly, "budget of work")]
+        {
             let alone = grade(&exercise(), text, 1);
-            assert_eq!(alone.has_passed, passes, "{}", alone.reason);
+            assert!(
+                alone.reason.contains(reason) && (alone.runs > 1 || alone.failure.is_some()),
+                "{alone:?}"
+            );
             assert_eq!(helped(text, |grader, loan| finish(grader.runs().make(loan))), alone);
             assert_eq!(helped(text, |_, _| {}), alone, "the helper is gone");
         }

@@ -87,8 +87,11 @@ mod tests {
 
     #[test]
     fn a_worker_makes_runs_that_count_and_the_grade_stays_the_same() {
-        let exercise = Exercise::from_json(shipped::document("lamports-clock").unwrap()).unwrap();
-        let text = exercise.text_in(include_str!("../../../../tests/exercises/lamports-clock.rhai"));
+        let mut document: Value =
+            serde_json::from_str(shipped::document("two-phase-commit").unwrap()).unwrap();
+        document["runs"] = 25.into();
+        let exercise = Exercise::from_json(&document.to_string()).unwrap();
+        let text = exercise.text_in(include_str!("../../../../tests/exercises/two-phase-commit.rhai"));
         let (mut job, mut engine) = (SolutionJob::new(&exercise, text).unwrap(), Engine::default());
         let request: Value = serde_json::from_str(&job.request().message(1, None)).unwrap();
         engine
