@@ -19,16 +19,16 @@ use crate::workspace::Workspace;
 /// first beat, and any other link its cluster. Each budget is up to a tenth above the size at the time it was set, so
 /// that a broken split boundary is noticed.
 const WAYS_IN: [(&str, &[&str], usize); 11] = [
-    ("CAP lab", &["register", "verdicts"], 915_000),
-    ("quorum lab", &["quorums", "verdicts"], 940_000),
-    ("start page or Raft lab", &["raft", "verdicts"], 962_000),
+    ("CAP lab", &["register", "verdicts"], 890_000),
+    ("quorum lab", &["quorums", "verdicts"], 925_000),
+    ("start page or Raft lab", &["raft", "verdicts"], 940_000),
     ("other Raft link", &["raft", "scenarios"], 760_000),
-    ("sequence on Raft", &["raft", "sequences"], 995_000),
+    ("sequence on Raft", &["raft", "sequences"], 988_000),
     ("sequence on Raft, with its diagram", &["raft", "sequences", "diagram"], 1_054_000),
     ("lesson on Raft", &["lessons", "raft", "scenarios"], 1_042_000),
     ("link to a script", &["script"], 1_085_000),
     ("link to a service map", &["services"], 1_006_000),
-    ("link to another protocol", &["protocols"], 776_000),
+    ("link to another protocol", &["protocols"], 770_000),
     ("Raft embed, until it is ready for calls", &["raft", "controls"], 1_088_000),
 ];
 /// Each module costs a request, an instantiation and a start of wasm-opt.
@@ -39,8 +39,8 @@ const EMBED_BUDGET: usize = 7_500;
 /// The scripts of an article with small figures, the splits of their protocols, and the budgets with brotli.
 const FIGURE_SCRIPTS: [&str; 3] = [EMBED, "embed/figures.js", "embed/player.js"];
 const FIGURE_PROTOCOLS: [&str; 3] = ["register", "quorums", "raft"];
-const FIGURES_BUDGET: usize = 650_000;
-const WHY_BUDGET: usize = 250_000;
+const FIGURES_BUDGET: usize = 625_000;
+const WHY_BUDGET: usize = 240_000;
 
 /// The size of one or more files, in bytes.
 #[derive(Clone, Debug, Default, PartialEq)]

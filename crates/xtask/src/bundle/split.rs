@@ -29,9 +29,9 @@ const MOST_PACKED: usize = 3_200;
 /// waits only for the first pack.
 const PACKS: [&[&str]; 4] = [
     &["raft", "register", "quorums", "verdicts"],
-    &["protocols", "script"],
-    &["lessons", "controls"],
-    &["sequences", "diagram"],
+    &["protocols"],
+    &["script", "lessons"],
+    &["controls", "sequences", "diagram"],
 ];
 
 /// Writes the script, the main module and the parts to a subfolder of `staging`, and returns the script's
