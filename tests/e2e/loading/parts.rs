@@ -295,3 +295,20 @@ async fn on_a_slow_phone_a_wall_and_share_in_the_first_second_both_happen() {
     })
     .await;
 }
+
+#[tokio::test]
+async fn a_thumbnail_requests_the_part_that_draws_its_ring_or_map() {
+    tell("parts-thumbnails", async |story| {
+        // Parts are prefetched one by one, so those after this split come only on request.
+        let page = held_up(story, "/split_diagram/", "?play=0").await;
+        page.resize(1_300, 850).await;
+        page.until("the controls are there", "document.querySelector('#text-view-title')").await;
+        page.click("crumb()").await;
+        for title in ["Chord", "A shop"] {
+            let card = format!("all('dialog .card').find((card) => card.textContent.includes('{title}'))");
+            page.until("its thumbnail is drawn", &format!("{card}?.querySelector('.card-picture svg')"))
+                .await;
+        }
+    })
+    .await;
+}

@@ -1,5 +1,6 @@
 //! A thumbnail of a run, which plays while it is hovered.
 
+use netsplit_parts::Missing;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::open::open;
 use netsplit_sim::run::Run;
@@ -24,6 +25,11 @@ pub(super) struct Scene {
 }
 
 impl Scene {
+    /// The part that draws an entry's run, such as a ring or a map, if it is not loaded.
+    pub(super) fn missing(entry: Entry) -> Option<Missing> {
+        missing_part(&*open(&entry.record()?).ok()?)
+    }
+
     /// The run of an entry; `None` while a part that it needs is not loaded.
     pub(super) fn of(entry: Entry) -> Option<Self> {
         let svg = ANALYSIS.get().ok()?.svg;

@@ -95,6 +95,7 @@ fn saw(shared: &Rc<Shared>, entries: &Array) {
         loading::when_possible(move || {
             ANALYSIS.get()?;
             needs_to_open(&entry.fragment(), None)?;
+            Scene::missing(entry).map_or(Ok(()), Err)?;
             shared.state.borrow_mut().waiting.insert(key.clone());
             shared.frames.start();
             Ok(())
