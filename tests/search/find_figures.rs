@@ -26,6 +26,8 @@ const RUNS: u64 = 5_000;
 const RUNS_FOR_A_FLAW: u64 = 1_000;
 /// Or within this many, if it needs an operator's orders as well as faults.
 const RUNS_WITH_ORDERS: u64 = 20_000;
+/// With the preset `etcd`, the search needs minutes for these flaws. CI finds them only with the default settings.
+const SLOW_WITH_ETCD: [&str; 2] = ["longest-log-wins", "vote-reset-in-term"];
 
 fn needs_orders(flaw: &Bug) -> bool {
     flaw.record.scenario.topic == "Operating Raft"
@@ -178,7 +180,8 @@ fn the_manual_claims_what_is_checked_here() {
 
 #[test]
 fn every_flaw_of_raft_is_found_with_the_preset_etcd() {
-    let of_raft = |bug: &Bug| bug.protocol == "raft" && (is_full() || !needs_orders(bug));
+    let takes_minutes = |bug: &Bug| needs_orders(bug) || SLOW_WITH_ETCD.contains(&bug.name.as_str());
+    let of_raft = |bug: &Bug| bug.protocol == "raft" && (is_full() || !takes_minutes(bug));
     bugs::flaws().into_par_iter().filter(of_raft).for_each(|mut bug| {
         let [usual, etcd] = ["paper", "etcd"].map(|preset| presets::values("raft", preset).expect(preset));
         for ((name, usual), (_, value)) in usual.into_iter().zip(etcd) {
