@@ -12,6 +12,7 @@ mod bindgen_programs;
 mod browsers;
 mod bundle;
 mod cargo_tools;
+mod command_line;
 mod conda;
 mod courses;
 mod csp;

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 
+use crate::command_line::CommandLine;
 use crate::setup::{self, Need, Report};
 use crate::workspace::Workspace;
 use crate::{files, python, shell};
@@ -79,9 +80,7 @@ pub(crate) fn folder(workspace: &Workspace) -> PathBuf {
 
 /// Writes a copy of a document with pictures in the place of its fences.
 fn picture(workspace: &Workspace, document: &Path, copy: &Path, options: &str) -> Result<()> {
-    // Omit `--package` so that the build artifacts of the native tests are reused.
-    let mut netsplit = shell::cargo(workspace, "run --quiet --bin netsplit -- picture")?;
-    shell::run(netsplit.arg(document).arg("--out").arg(copy).args(options.split(' ')))
+    CommandLine::as_tested(workspace)?.picture(document, copy, options)
 }
 
 fn mdbook(workspace: &Workspace, sample: &Sample) -> Result<()> {

@@ -9,8 +9,9 @@ use std::path::Path;
 use anyhow::{Context, Result, ensure};
 
 use crate::bundle::Build;
+use crate::command_line::CommandLine;
 use crate::workspace::Workspace;
-use crate::{files, html, shell};
+use crate::{files, html};
 
 /// The essay's folder, both in the repository and beside index.html.
 pub(crate) const FOLDER: &str = "learn/";
@@ -41,25 +42,21 @@ pub(crate) fn write(workspace: &Workspace, page: &Path, build: Build) -> Result<
         page.join("embed.js").is_file(),
         "the essay needs a page beside it: `cargo xtask build --release` builds both"
     );
+    let netsplit = match build {
+        Build::Preview => CommandLine::for_preview(workspace)?,
+        _ => CommandLine::as_tested(workspace)?,
+    };
     let (sources, folder) = (workspace.path(FOLDER), page.join(FOLDER));
     files::clear(&folder)?;
     let template = files::read(&sources.join(TEMPLATE))?;
     let read_picture = |file: &str| files::read(&folder.join(file));
     for name in CHAPTERS.map(|chapter| format!("{chapter}.md")) {
         let illustrated = folder.join(&name);
-        make_pictures(workspace, &sources.join(&name), &illustrated, build)?;
+        netsplit.picture(&sources.join(&name), &illustrated, OPTIONS)?;
         let html = chapter::page(&template, &files::read(&illustrated)?, read_picture)
             .with_context(|| format!("could not make a page of {FOLDER}{name}"))?;
         files::write(&illustrated.with_extension("html"), &html)?;
         fs::remove_file(&illustrated).with_context(|| format!("could not remove the copy of {name}"))?;
     }
     files::copy(&sources.join(STYLE), &folder.join(STYLE))
-}
-
-fn make_pictures(workspace: &Workspace, source: &Path, copy: &Path, build: Build) -> Result<()> {
-    // A release is tested, so it shares the build of the native tests. For a first look, that would take too long.
-    let profile = if build == Build::Preview { "preview" } else { "dev" };
-    let mut netsplit =
-        shell::cargo(workspace, &format!("run --profile {profile} --bin netsplit -- picture"))?;
-    shell::run(netsplit.arg(source).arg("--out").arg(copy).args(OPTIONS.split(' ')))
 }

@@ -1,0 +1,39 @@
+//! Builds and runs the `netsplit` program, which draws the pictures of the essay and of the sample courses.
+
+use std::env::consts::EXE_SUFFIX;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use anyhow::Result;
+
+use crate::shell;
+use crate::workspace::Workspace;
+
+/// The program, once it is built.
+pub(crate) struct CommandLine {
+    program: PathBuf,
+}
+
+impl CommandLine {
+    /// The program that the native tests use. Cargo enables the features of their dependencies only if a test is
+    /// selected, so this selects a small one. Otherwise every crate would be compiled a second time.
+    pub(crate) fn as_tested(workspace: &Workspace) -> Result<Self> {
+        Self::build(workspace, "--test kernel", "debug")
+    }
+
+    /// The program that is the fastest to build in a fresh clone.
+    pub(crate) fn for_preview(workspace: &Workspace) -> Result<Self> {
+        Self::build(workspace, "--profile preview", "preview")
+    }
+
+    fn build(workspace: &Workspace, options: &str, folder: &str) -> Result<Self> {
+        shell::run(&mut shell::cargo(workspace, &format!("build --bin netsplit {options}"))?)?;
+        Ok(Self { program: workspace.cargo_target().join(folder).join(format!("netsplit{EXE_SUFFIX}")) })
+    }
+
+    /// Writes a copy of a document with pictures in the place of its fences.
+    pub(crate) fn picture(&self, document: &Path, copy: &Path, options: &str) -> Result<()> {
+        let mut picture = Command::new(&self.program);
+        shell::run(picture.arg("picture").arg(document).arg("--out").arg(copy).args(options.split(' ')))
+    }
+}
