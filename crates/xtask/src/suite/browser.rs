@@ -5,8 +5,8 @@ use std::process::Command;
 
 use anyhow::Result;
 
-use super::Suite;
 use super::counts::{self, Counts};
+use super::{Suite, slow_stories};
 use crate::{browsers, courses, shell, stories};
 
 /// The end-to-end tests that also run in Firefox and WebKit: one for each of the most common activities.
@@ -27,38 +27,6 @@ const MORE_IF_LONG: [&str; 7] = [
     "appearance::words::a_german_page_shows_the_same_run_with_german_words_and_marks",
 ];
 
-/// The beginnings of the names of slow stories that only the long tier runs. Each comment names the cheaper
-/// tests that cover the stories below it in CI.
-const ONLY_IF_LONG: [&str; 16] = [
-    // The other stories in `loading::parts`.
-    "on_a_slow_phone_a_wall_and_share",
-    "a_part_that_stalls_before_its_first_byte",
-    // The stories of a host that moves its labs, and of a frame without scripts.
-    "the_links_of_the_demo_act",
-    "a_host_that_forbids_frames",
-    // `npm test`, and the story of a lesson's SCORM package.
-    "two_tabs_share_their_work",
-    "an_exercise_scores_nothing",
-    // `teaching::grading`.
-    "a_teacher_takes_grades",
-    // `runs::orders`, and the native test of the manual's recipes.
-    "a_dead_server_is_replaced",
-    // `time_machine` in the page's model, and the story of a delayed message.
-    "cutting_the_leader_off_in_the_past",
-    // `map_editing` in the page's model, and the story of dragged parts.
-    "a_newcomer_builds_a_shop",
-    // The story of CP beside AP.
-    "raft_and_multi_paxos_serve_the_same_clients",
-    // The `wasm-pack` test of each lab.
-    "the_same_wall_makes_the_available_design",
-    // The checks of accessibility and of overlapping text.
-    "the_history_with_its_witness_is_shown",
-    "two_runs_are_shown_in_both_themes",
-    // The expectations of these scenarios, and the story of commit wait.
-    "a_wall_forks_the_blockchain",
-    "a_reply_appears_before_its_question",
-];
-
 pub(super) fn in_chromium(suite: Suite<'_>) -> Result<Counts> {
     counts::run(&mut chromium_command(suite)?)
 }
@@ -70,7 +38,7 @@ pub(super) fn chromium_command(suite: Suite<'_>) -> Result<Command> {
 pub(super) fn end_to_end(suite: Suite<'_>) -> Result<Counts> {
     let mut stories = suite.with_seeds(stories::command(suite.workspace, &suite.workspace.dist(), &[])?);
     if !suite.is_long {
-        stories.args(ONLY_IF_LONG.map(|name| ["--skip", name]).as_flattened());
+        stories.args(slow_stories::skipped(suite.sample).flat_map(|name| ["--skip", name]));
     }
     counts::run(&mut stories)
 }

@@ -7,6 +7,7 @@ mod lints;
 mod native;
 pub(crate) mod quick;
 mod sample;
+mod slow_stories;
 pub(crate) mod steps;
 mod trunk_commands;
 

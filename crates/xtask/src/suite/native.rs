@@ -87,11 +87,13 @@ fn runner(suite: Suite<'_>, selection: &str) -> Result<Command> {
     Ok(command)
 }
 
-/// Builds the API documentation, where a broken link is an error, and runs its examples.
+/// Runs the examples of the API documentation. The long tier also builds it, where a broken link is an error. That
+/// checks every crate once more.
 pub(super) fn documentation(suite: Suite<'_>) -> Result<Counts> {
-    // With the features that clippy had, all dependencies have been checked already.
-    let mut doc = suite.cargo(&format!("doc --workspace --no-deps {}", lints::HIDDEN_TESTS))?;
-    shell::run(doc.env("RUSTDOCFLAGS", "-D warnings"))?;
+    if suite.is_long {
+        let mut doc = suite.cargo(&format!("doc --workspace --no-deps {}", lints::HIDDEN_TESTS))?;
+        shell::run(doc.env("RUSTDOCFLAGS", "-D warnings"))?;
+    }
     counts::run(&mut suite.cargo("test --doc")?)
 }
 
