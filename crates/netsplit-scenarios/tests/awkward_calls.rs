@@ -47,7 +47,7 @@ const SERVERS: usize = 100;
 /// The argument lists tried per parameter.
 const TRIALS: usize = 8;
 /// The digest of all results and error messages.
-const RESULTS: &str = "906cbd2564d67f46";
+const RESULTS: &str = "412a037d56c4a65d";
 
 /// Each piece of code to try, with the types of its variables `a`, `b`, ….
 fn templates() -> Vec<(String, Vec<&'static str>)> {

@@ -270,8 +270,11 @@ fn chance(engine: &mut Engine, running: &Shared, meter: &Rc<Meter>) {
     let shared = Rc::clone(running);
     engine.register_fn("random", move |low: INT, high: INT| -> RhaiResult<INT> {
         let mut running = shared.borrow_mut();
-        let Some(span) = high.checked_sub(low).filter(|span| *span >= 0) else {
+        if high < low {
             return Err(say!("{high} is less than {low}", high, low).into());
+        }
+        let Some(span) = high.checked_sub(low) else {
+            return Err(say!("{low} and {high} are too far apart; choose a smaller range", low, high).into());
         };
         running.drew = true;
         let effect = running.effects.len();

@@ -55,6 +55,18 @@ fn habits_from_python_and_javascript_get_the_rhai_form() {
 }
 
 #[test]
+fn random_tells_a_reversed_range_from_one_that_is_too_wide() {
+    for (range, answer) in [
+        ("5, 4", "4 is less than 5"),
+        ("9000000000000000000, -9000000000000000000", "is less than 9000000000000000000"),
+        ("-9000000000000000000, 9000000000000000000", "too far apart"),
+    ] {
+        let error = error_of(&format!("this.n = random({range});"));
+        assert!(error.contains(answer), "{range}: {error}");
+    }
+}
+
+#[test]
 fn a_top_level_variable_points_to_this() {
     for change in ["count += 1;", "count = 1;"] {
         let script = Script::new(&format!("let count = 0;\nfn start() {{ {change} }}")).expect("it compiles");
