@@ -14,6 +14,7 @@ use netsplit_view::figure::layout::WIDTHS;
 use netsplit_view::figure::{Figure, Moving};
 use netsplit_view::format;
 use netsplit_view::sequence::anomalies::{self, Anomaly, Cause};
+use rayon::prelude::{IntoParallelRefIterator, ParallelIterator};
 
 use crate::diagnostics::visible;
 use crate::exit::Exit;
@@ -44,7 +45,7 @@ pub(super) fn check_figures(files: &[PathBuf], out: &mut dyn Write, err: &mut dy
         match read(file) {
             Ok(figures) => {
                 tally.remark(file, &figures, err)?;
-                figures.fences.iter().try_for_each(|fence| tally.check(file, fence, out))?;
+                tally.check(file, &figures.fences, out)?;
             }
             Err(error) => {
                 writeln!(err, "netsplit: {}: {error:#}", file.display())?;
@@ -62,7 +63,7 @@ pub(super) fn check_figures(files: &[PathBuf], out: &mut dyn Write, err: &mut dy
 pub(super) fn report(file: &Path, figures: &Figures, err: &mut dyn Write) -> Result<Option<Exit>> {
     let mut tally = Tally::default();
     tally.remark(file, figures, err)?;
-    figures.fences.iter().try_for_each(|fence| tally.check(file, fence, err))?;
+    tally.check(file, &figures.fences, err)?;
     Ok(tally.exit())
 }
 
@@ -93,15 +94,21 @@ impl Tally {
         Ok(())
     }
 
-    fn check(&mut self, file: &Path, fence: &Fence, out: &mut dyn Write) -> Result<()> {
-        let failures = failures(&fence.text).unwrap_or_else(|error| {
-            vec![Failure { line: 1, exit: Exit::NotAsExpected, reason: error.to_string() }]
-        });
-        self.figures += 1;
-        self.failed += u64::from(!failures.is_empty());
-        for Failure { line, exit, reason } in failures {
-            writeln!(out, "{}:{}: {}", file.display(), fence.offset + line, visible(&reason))?;
-            self.exits.push(exit);
+    /// Plays the figures on all cores, and reports them in their order.
+    fn check(&mut self, file: &Path, fences: &[Fence], out: &mut dyn Write) -> Result<()> {
+        let play = |fence: &Fence| {
+            failures(&fence.text).unwrap_or_else(|error| {
+                vec![Failure { line: 1, exit: Exit::NotAsExpected, reason: error.to_string() }]
+            })
+        };
+        let played: Vec<_> = fences.par_iter().map(play).collect();
+        for (fence, failures) in fences.iter().zip(played) {
+            self.figures += 1;
+            self.failed += u64::from(!failures.is_empty());
+            for Failure { line, exit, reason } in failures {
+                writeln!(out, "{}:{}: {}", file.display(), fence.offset + line, visible(&reason))?;
+                self.exits.push(exit);
+            }
         }
         Ok(())
     }

@@ -7,6 +7,7 @@ use anyhow::{Context, Error, Result, anyhow, bail, ensure};
 use netsplit_scenarios::document::limits;
 use netsplit_scenarios::input::text;
 use netsplit_scenarios::sequence::{Mistake, has_task, is_task, link};
+use rayon::prelude::{IndexedParallelIterator, IntoParallelRefMutIterator, ParallelIterator};
 
 use super::{check_figures, picture};
 use crate::arguments::{Kind, PictureArguments};
@@ -44,11 +45,14 @@ pub(super) fn write(arguments: &PictureArguments, target: &Path, err: &mut dyn W
     let tool = SiteTool::of([source, target], &written, &figures.fences);
     let mut pictures = Vec::new();
     let mut replacements = Vec::new();
-    for (fence, number) in figures.fences.iter_mut().zip(1..) {
-        let name = picture_name(target, number);
+    let draw = |(index, fence): (usize, &mut Fence)| {
         let mut remarks = Vec::new();
-        let (svg, image) =
-            drawn(arguments, fence, &name, &mut remarks).map_err(|error| placed(error, source, fence))?;
+        let picture = drawn(arguments, fence, &picture_name(target, index + 1), &mut remarks);
+        picture.map(|(svg, image)| (svg, image, remarks))
+    };
+    let results: Vec<_> = figures.fences.par_iter_mut().enumerate().map(draw).collect();
+    for (fence, result) in figures.fences.iter().zip(results) {
+        let (svg, image, remarks) = result.map_err(|error| placed(error, source, fence))?;
         for remark in String::from_utf8_lossy(&remarks).lines() {
             writeln!(
                 err,
