@@ -234,7 +234,7 @@ parts! {
         svg: fn(&Subject<'_>, What, &Options) -> String = netsplit_view::picture::svg,
         figure: fn(&Model, Theme) -> Option<String> = files::render::for_host,
         strip: fn(&Model) -> Html = dialog::share::strip,
-        small_figure: fn(&str) -> Html = panel::small_figure::view,
+        small_figure: fn(&AppHandle, &str) -> Option<Html> = panel::small_figure::view,
         lesson_figure: fn(&str) -> Result<Html, Missing> = panel::lesson::figure::view,
         picture_tab: fn(&AppHandle, &str) -> Html = dialog::share::picture_tab,
         trace_tab: fn(&AppHandle) -> Html = dialog::share::trace::draw,

@@ -235,3 +235,19 @@ async fn an_author_tries_the_offers_on_the_page() {
     })
     .await;
 }
+
+#[tokio::test]
+async fn a_text_that_is_too_large_shows_its_reader_the_cluster_and_its_author_the_limit() {
+    tell("small-figure-too-large", async |story| {
+        let fragment = link::fragment(&RAFT.replace("raft 3", "raft 7"), None);
+        let page = &story.open(&format!("?embed=1{fragment}")).await;
+        page.click("button(/^Edit$/)").await;
+        page.until("the limit is named", "/at most 5 servers/.test(all('.small-figure')[0]?.textContent)")
+            .await;
+        page.picture("small-figure-too-large").await;
+        page.click("button(/^Done$/)").await;
+        page.until("the cluster is shown", "getComputedStyle(all('.stage-svg')[0]).visibility === 'visible'")
+            .await;
+    })
+    .await;
+}

@@ -1,10 +1,13 @@
 //! A small figure on the page: in a lesson, or for its author to try. It is the element that articles have, from
 //! `www/embed/player.js`, and the page answers its requests itself.
 
+use std::cell::RefCell;
+
 use js_sys::{JSON, Reflect};
 use netsplit_scenarios::sequence::Draft;
 use netsplit_view::figure::frame::{after_tap, with_switches_set};
 use netsplit_view::figure::{Figure, Moving, why};
+use netsplit_view::format;
 use netsplit_view::sequence::ReplayError;
 use serde_json::{Value, json};
 use wasm_bindgen::JsValue;
@@ -13,9 +16,30 @@ use yew::prelude::{Callback, Html, html};
 
 use super::code::Editor;
 use crate::files::render::shown_theme;
+use crate::state::model::Model;
+use crate::state::stage_contract::AppHandle;
 
-pub(crate) fn view(text: &str) -> Html {
-    html! { <div class="picture-scroller small-figure">{ element(text) }</div> }
+/// The text that was tried last, and why it has no figure. Only a replay can tell that.
+#[derive(Default)]
+struct Tried {
+    text: String,
+    obstacle: Option<String>,
+}
+
+/// What replaces the cluster. If the text has no figure, its author is told why, and a reader keeps the cluster.
+pub(crate) fn view(app: &AppHandle, text: &str) -> Option<Html> {
+    let tried = app.kept::<RefCell<Tried>>();
+    if tried.borrow().text != text {
+        tried.replace(Tried { text: text.to_owned(), obstacle: open(text).err().map(|it| it.to_string()) });
+    }
+    let content = match &tried.borrow().obstacle {
+        None => element(text),
+        Some(reason) if app.read(Model::shows_sequence_text) => {
+            html! { <p role="status">{ format::capital(reason) }</p> }
+        }
+        Some(_) => return None,
+    };
+    Some(html! { <div class="picture-scroller small-figure">{ content }</div> })
 }
 
 pub(super) fn element(text: &str) -> Html {

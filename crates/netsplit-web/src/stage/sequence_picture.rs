@@ -19,7 +19,10 @@ pub(crate) fn picture(props: &StageProps, controller: &StageController) -> Html 
     let is_transcript = props.app.read(Model::shows_transcript);
     let content = match props.app.read(|model| model.sequence().map(OpenSequence::picture)) {
         Some(Picture::Cluster) if let Some(text) = props.app.read(text_to_try) => {
-            need(&ANALYSIS).map(|part| (part.small_figure)(&text))
+            match need(&ANALYSIS).map(|part| (part.small_figure)(&props.app, &text)) {
+                Some(None) => return Html::default(),
+                figure => figure.flatten(),
+            }
         }
         None | Some(Picture::Cluster) => return Html::default(),
         Some(_) if is_transcript => need(&TRANSCRIPT).map(|part| (part.view)(props)),
