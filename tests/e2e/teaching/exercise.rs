@@ -1,7 +1,10 @@
 //! An exercise is made in the page, solved in fresh profiles, and graded on the command line.
 
+use std::time::Duration;
+
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::edit::code;
+use netsplit_scenarios::exercise::{Exercise, MOST_RUNS};
 use netsplit_scenarios::link::{Position, share};
 use serde_json::Value;
 
@@ -75,6 +78,34 @@ teacher.until("mutants are tried, and a type is suggested", tried).await;
         assert_eq!((marks.len(), is_story), (3, true), "{out}");
         assert!(marks[0].starts_with("✓ passes: Nothing found in 20 runs"), "{out}");
         assert!(marks[1].starts_with("✗ fails: “All awake in the end” is violated"), "{out}");
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn the_automatic_search_pauses_while_a_solution_is_checked() {
+    tell("exercise-check-first", async |story| {
+        // Busy servers and many runs keep both searches going until the story ends.
+        let busy = SOLUTION.replace("after(", "every(");
+        let marked = busy.replace(
+            "    this.awake = me > 0;\n",
+            "// BEGIN SOLUTION\nthis.awake = true;\n// END SOLUTION\n",
+        );
+        let record = RunRecord::from_json(&code::document(&marked, 3)).expect("it compiles");
+        let exercise = Exercise::from_solution(&record, MOST_RUNS).expect("it has a blank");
+        let page = &story.fresh().await;
+        solve(page, &exercise.fragment().to_string(), "this.awake = true;").await;
+        let verdict = "all('.code-verdict')[0].textContent";
+        page.until("the search counts its runs", &format!("/^Held in/.test({verdict})")).await;
+
+        page.click("button(/^Check as a teacher does$/)").await;
+        page.until("the check runs", "button(/^Stop$/)").await;
+        let paused = page.look(verdict).await;
+        tokio::time::sleep(Duration::from_millis(1_500)).await;
+        assert_eq!(page.look(verdict).await, paused);
+
+        page.click("button(/^Stop$/)").await;
+        page.until("the search goes on", &format!("{verdict} !== {paused}")).await;
     })
     .await;
 }

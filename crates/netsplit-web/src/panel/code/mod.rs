@@ -14,7 +14,7 @@ use netsplit_sim::history::Moment;
 use netsplit_view::format;
 use netsplit_words::say;
 use wasm_bindgen::JsValue;
-use yew::prelude::{Callback, Html, component, html, use_effect_with};
+use yew::prelude::{Callback, Html, UseStateSetter, component, html, use_effect_with, use_state_eq};
 
 use super::DetailsProps;
 use super::find::code_verdict::{CodeVerdict, use_code_verdict};
@@ -35,11 +35,13 @@ pub(crate) fn code(props: &DetailsProps) -> Html {
 
 #[component]
 fn CodePanel(props: &DetailsProps) -> Html {
-    let verdict = use_code_verdict(&props.app);
-    props.app.read(|model| draw(&props.app, model, verdict))
+    // The student waits for the check of a solution, so that gets the cores.
+    let is_checking = use_state_eq(|| false);
+    let verdict = use_code_verdict(&props.app, *is_checking);
+    props.app.read(|model| draw(&props.app, model, verdict, is_checking.setter()))
 }
 
-fn draw(app: &AppHandle, model: &Model, verdict: CodeVerdict) -> Html {
+fn draw(app: &AppHandle, model: &Model, verdict: CodeVerdict, is_checking: UseStateSetter<bool>) -> Html {
     let (session, draft) = (model.session(), &model.ui().draft);
     let Some(text) = model.code_in_editor() else { return Html::default() };
     let text = text.as_str();
@@ -54,7 +56,7 @@ fn draw(app: &AppHandle, model: &Model, verdict: CodeVerdict) -> Html {
         <div class="code">
             <Editor />
             { exercise::task(model) }
-            { scoring::draw(app, model, text) }
+            { scoring::draw(app, model, text, is_checking) }
             <script-editor
                 translate="no"
                 text={text.to_owned()}

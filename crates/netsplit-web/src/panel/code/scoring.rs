@@ -8,7 +8,9 @@ use netsplit_explore::grade::Grade;
 use netsplit_scenarios::exercise::Exercise;
 use netsplit_scenarios::link;
 use netsplit_words::say;
-use yew::prelude::{Callback, Html, Properties, component, hook, html, use_effect_with, use_state};
+use yew::prelude::{
+    Callback, Html, Properties, UseStateSetter, component, hook, html, use_effect_with, use_state,
+};
 
 use crate::files::save;
 use crate::state::model::{Model, Solution, exercise_key};
@@ -30,23 +32,38 @@ struct Props {
     is_solved: bool,
     warning: Option<String>,
     is_embedded: bool,
+    /// Tells the panel whether a check is running.
+    is_checking: UseStateSetter<bool>,
 }
 
-pub(super) fn draw(app: &AppHandle, model: &Model, text: &str) -> Option<Html> {
+pub(super) fn draw(
+    app: &AppHandle,
+    model: &Model,
+    text: &str,
+    is_checking: UseStateSetter<bool>,
+) -> Option<Html> {
     let is_embedded = model.options().embed;
     let exercise = model.sides().exercise()?.clone();
     let warning = model.warning_about_work().filter(|_| is_embedded).map(str::to_owned);
     let passed = model.solution().map(|it| it.code.clone()).filter(|code| code != text);
     let is_solved = passed.is_none() && model.solution().is_some();
     let key = exercise_key(&exercise);
-    let props =
-        Props { app: app.clone(), exercise, text: text.to_owned(), passed, is_solved, warning, is_embedded };
+    let props = Props {
+        app: app.clone(),
+        exercise,
+        text: text.to_owned(),
+        passed,
+        is_solved,
+        warning,
+        is_embedded,
+        is_checking,
+    };
     Some(html! { <Scoring {key} ..props /> })
 }
 
 #[component]
 fn Scoring(props: &Props) -> Html {
-    let Props { app, exercise, text, passed, is_solved, warning, is_embedded } = props.clone();
+    let Props { app, exercise, text, passed, is_solved, warning, is_embedded, is_checking } = props.clone();
     // An edit ends the check, and withdraws its verdict.
     let asked = use_state(|| None);
     let checked = (*asked).clone().filter(|it| *it == text);
@@ -71,6 +88,10 @@ fn Scoring(props: &Props) -> Html {
         None => String::new(),
     };
     let is_busy = is_asked && grade.is_none();
+    use_effect_with(is_busy, move |is_busy| {
+        is_checking.set(*is_busy);
+        move || is_checking.set(false)
+    });
     let next = (!is_busy).then(|| text.clone());
     let (style, label) = match is_embedded {
         true => (ButtonStyle::Primary, say!("Check for the point")),

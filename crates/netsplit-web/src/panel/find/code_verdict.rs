@@ -36,9 +36,9 @@ pub(crate) struct CodeVerdict {
     pub(crate) lines_never_run: BTreeSet<usize>,
 }
 
-/// Searches for a failure of the code in the editor, while the component is on a visible page.
+/// Searches for a failure of the code in the editor, while the component is on a visible page and the search is not paused.
 #[hook]
-pub(crate) fn use_code_verdict(app: &AppHandle) -> CodeVerdict {
+pub(crate) fn use_code_verdict(app: &AppHandle, is_paused: bool) -> CodeVerdict {
     let (subject, by_itself) =
         app.read(|model| (automatic::subject(model), automatic::starts_by_itself(model)));
     let latest = app.kept::<Searches>().automatic.borrow().clone();
@@ -53,7 +53,7 @@ pub(crate) fn use_code_verdict(app: &AppHandle) -> CodeVerdict {
     };
     use_when_quiet(subject.clone().filter(|_| by_itself && job.is_none()), start.clone());
     let is_visible = use_page_visibility();
-    use_driver(app, job.clone().filter(|_| is_visible));
+    use_driver(app, job.clone().filter(|_| is_visible && !is_paused));
     match (job, subject) {
         (Some(job), _) => {
             let (asking, asked) = (app.clone(), job.clone());
