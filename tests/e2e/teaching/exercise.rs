@@ -8,7 +8,7 @@ use netsplit_scenarios::exercise::{Exercise, MOST_RUNS};
 use netsplit_scenarios::link::{Position, share};
 use serde_json::Value;
 
-use crate::harness::{Page, tell};
+use crate::harness::{Page, address, tell};
 
 const EDITOR: &str = "document.querySelector('script-editor')";
 const SOLUTION: &str = "// Wake up: set this.awake.
@@ -94,7 +94,7 @@ async fn the_automatic_search_pauses_while_a_solution_is_checked() {
         let record = RunRecord::from_json(&code::document(&marked, 3)).expect("it compiles");
         let exercise = Exercise::from_solution(&record, MOST_RUNS).expect("it has a blank");
         let page = &story.fresh().await;
-        solve(page, &exercise.fragment().to_string(), "this.awake = true;").await;
+        solve(page, &format!("{}{}", address(), exercise.fragment()), "this.awake = true;").await;
         let verdict = "all('.code-verdict')[0].textContent";
         page.until("the search counts its runs", &format!("/^Held in/.test({verdict})")).await;
 
