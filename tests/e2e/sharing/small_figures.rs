@@ -8,7 +8,7 @@ use netsplit_view::figure::frame::item_of_edit;
 use serde_json::json;
 
 use super::drawn_fences::{FRAMES, HEAD, article};
-use crate::harness::{Host, Page, Spot, dist, tell};
+use crate::harness::{Host, Page, Spot, address, dist, tell};
 
 const FIRST: &str = "ap East West\nAlice writes A at East\n\"Press Write.\"\noffer Alice writes at East\n\
                      offer Bob reads at West\noffer wall\n";
@@ -240,7 +240,9 @@ async fn an_author_tries_the_offers_on_the_page() {
 async fn a_text_that_is_too_large_shows_its_reader_the_cluster_and_its_author_the_limit() {
     tell("small-figure-too-large", async |story| {
         let fragment = link::fragment(&RAFT.replace("raft 3", "raft 7"), None);
-        let page = &story.open(&format!("?embed=1{fragment}")).await;
+        let page = &story.cold().await;
+        page.visit(&format!("{}?embed=1{fragment}", address())).await;
+        page.until("the frame is ready", "button(/^Edit$/)").await;
         page.click("button(/^Edit$/)").await;
         page.until("the limit is named", "/at most 5 servers/.test(all('.small-figure')[0]?.textContent)")
             .await;
