@@ -23,7 +23,7 @@ const DIFFERING: &[(&str, RangeInclusive<usize>)] =
 
 /// The commits whose `netsplit run` exits with 1 not only on a violated property, but also on an inconsistent history
 /// or a lost write.
-const JUDGING_HISTORIES: [&str; 1] = ["5fd0d547"];
+const JUDGING_HISTORIES: [&str; 2] = ["5fd0d547", "6be88e08"];
 
 /// A link, its digest, and whether the command line's exit code was 1.
 struct Kept {

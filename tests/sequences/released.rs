@@ -2,16 +2,33 @@
 
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::link::fragment::parse_fragment;
-use netsplit_scenarios::sequence::{self, LineStatus, link};
+use netsplit_scenarios::sequence::{self, Draft, LineStatus, link};
+use netsplit_view::figure::Figure;
+use netsplit_view::figure::frame::{after_tap, with_switches_set};
+use netsplit_view::picture::caption::link_in;
+use roxmltree::Document;
 use serde_json::Value;
 
 use super::finished;
+use super::legibility::PHONE;
 
-const RELEASED: [&str; 3] = [
+const RELEASED: [&str; 5] = [
     include_str!("released/b8fffa18.jsonl"),
     include_str!("released/4766a1a5.jsonl"),
     include_str!("released/5fd0d547.jsonl"),
+    include_str!("released/6be88e08.jsonl"),
+    include_str!("released/6be88e08-played.jsonl"),
 ];
+
+const PICTURES: [&str; 3] = [
+    include_str!("released/6be88e08-pictures/index-1.svg"),
+    include_str!("released/6be88e08-pictures/quorums-2.svg"),
+    include_str!("released/6be88e08-pictures/raft-5.svg"),
+];
+
+fn text_of(fragment: &str) -> String {
+    link::text(&parse_fragment(fragment).unwrap().take_sequence().unwrap()).unwrap()
+}
 
 #[test]
 fn every_released_sequence_has_the_same_result_in_each_line() {
@@ -19,8 +36,7 @@ fn every_released_sequence_has_the_same_result_in_each_line() {
     assert!(!rows.is_empty());
     for row in rows {
         let row: Value = serde_json::from_str(row).unwrap();
-        let item = parse_fragment(row["link"].as_str().unwrap()).unwrap().take_sequence().unwrap();
-        let text = link::text(&item).unwrap();
+        let text = text_of(row["link"].as_str().unwrap());
         let played = sequence::play(&text).unwrap_or_else(|mistake| panic!("{mistake}\n{text}"));
 
         let results = Value::from_iter(played.lines.iter().map(|line| line.verdict.name()));
@@ -54,15 +70,14 @@ const NEW_DIGESTS: [(usize, &str); 11] = [
 #[test]
 fn every_released_sequence_has_its_digest() {
     let rows = |file: usize| (1..).zip(RELEASED[file].lines()).map(move |(line, row)| (file, line, row));
-    for (file, line, row) in rows(1).chain(rows(2)) {
+    for (file, line, row) in (1..RELEASED.len()).flat_map(rows) {
         let row: Value = serde_json::from_str(row).unwrap();
         let new = NEW_DIGESTS.iter().find(|(own, _)| file == 1 && *own == line).map(|(_, digest)| *digest);
         // A transcript has no run.
         let Some(digest) = new.or(row["digest"].as_str()).filter(|digest| !digest.is_empty()) else {
             continue;
         };
-        let item = parse_fragment(row["link"].as_str().unwrap()).unwrap().take_sequence().unwrap();
-        let played = sequence::play(&link::text(&item).unwrap()).unwrap();
+        let played = sequence::play(&text_of(row["link"].as_str().unwrap())).unwrap();
         assert_eq!(finished(&played.record).digest().to_string(), digest, "file {file}, line {line}");
     }
 }
@@ -77,5 +92,45 @@ fn a_saved_scenario_keeps_its_rules_and_the_results_of_its_lines() {
 
         let mut today = sequence::play(&record.scenario.extension.sequence.as_ref().unwrap().text).unwrap();
         assert_ne!(today.lines.pop().unwrap().verdict, LineStatus::Holds);
+    }
+}
+
+/// `embed.js` shows the figure that a picture carries, and gives its texts to the engine of a later release.
+#[test]
+fn every_released_picture_reopens_its_figure_and_plays_each_control() {
+    for svg in PICTURES {
+        let document = Document::parse(svg).unwrap();
+        let packed = document.descendants().find(|it| it.has_tag_name("figure")).unwrap();
+        let stored: Value = serde_json::from_str(packed.text().unwrap()).unwrap();
+        let text = stored["original"].as_str().unwrap();
+        assert_eq!(text_of(link_in(svg).unwrap().trim_start_matches("../")), text);
+
+        let draft = with_switches_set(Draft::new(text).unwrap()).unwrap();
+        let today = Figure::in_article(&draft).unwrap().json();
+        assert_eq!(missing_fields(&today, &stored), [""; 0], "the player must do without them:\n{text}");
+        let taps = |figure: &Value| {
+            let controls = figure["frames"][0]["controls"].as_array().unwrap();
+            Vec::from_iter(controls.iter().map(|it| it["text"].as_str().unwrap().to_owned()))
+        };
+        assert_eq!(taps(&today), taps(&stored));
+        for tap in taps(&stored) {
+            after_tap(&tap, PHONE).unwrap_or_else(|error| panic!("{error}\n{tap}"));
+        }
+    }
+}
+
+/// The fields of a figure of today, at any depth, that a stored one lacks.
+fn missing_fields(today: &Value, stored: &Value) -> Vec<String> {
+    match (today, stored) {
+        (Value::Object(today), Value::Object(stored)) => {
+            let missing = |(name, field): (&String, &Value)| {
+                stored.get(name).map_or_else(|| vec![name.clone()], |stored| missing_fields(field, stored))
+            };
+            today.iter().flat_map(missing).collect()
+        }
+        (Value::Array(today), Value::Array(stored)) => {
+            today.iter().zip(stored).flat_map(|(today, stored)| missing_fields(today, stored)).collect()
+        }
+        _ => Vec::new(),
     }
 }
