@@ -64,6 +64,8 @@ params! {
     sync_writes: bool = switch(true),
         "Whether a replica acknowledges a write only once it is on disk; otherwise it relies on memory, like the \
          write buffer of §6.1, and a crash loses the buffered writes.";
+    failure_detector: bool = switch(true),
+        "Whether a coordinator suspects a replica that has not answered, and leaves it out of later requests (§4.8.3).";
     replica_timeout: SimDuration = duration(100 * MS),
         "How long a coordinator waits for a replica before suspecting it and, with a sloppy quorum, falling back \
          to a stand-in.";
@@ -185,6 +187,7 @@ impl Config {
             quorum: Quorum::Strict,
             reconciliation: Reconciliation::LastWriterWins,
             propagation: Propagation::All,
+            failure_detector: true,
             replica_timeout: self.request_timeout,
             ..*self
         }

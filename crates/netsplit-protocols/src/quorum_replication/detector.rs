@@ -43,7 +43,7 @@ impl Server {
 
     fn suspect(&mut self, silent: NodeId, waited: SimDuration, ctx: &mut Context<'_>) {
         let waited = self.silence(silent, waited, ctx);
-        if self.suspected.contains(silent) || waited < ctx.config.down_after {
+        if !ctx.config.failure_detector || self.suspected.contains(silent) || waited < ctx.config.down_after {
             return;
         }
         if self.suspected.is_empty() {

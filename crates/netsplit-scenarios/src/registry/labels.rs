@@ -35,6 +35,7 @@ static LABELS: &[(&str, &str)] = &[
     ("members", word!("Initial members")),
     ("n", word!("Replicas per key (N)")),
     ("pre_vote", word!("Pre-vote")),
+    ("failure_detector", word!("Failure detector")),
     ("probe_interval", word!("Probe interval")),
     ("propagation", word!("Write propagation")),
     ("quorum", word!("Kind of quorum")),

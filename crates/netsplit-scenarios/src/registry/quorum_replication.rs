@@ -94,7 +94,11 @@ const REQUIREMENTS: &[Requirement] = &[
         "cassandra",
     ),
     ("read_timeout down_after relay_writes round_robin", "preset", "cassandra"),
-    ("r w quorum reconciliation propagation replica_timeout blind-repair", "preset", "dynamo"),
+    (
+        "r w quorum reconciliation propagation failure_detector replica_timeout blind-repair",
+        "preset",
+        "dynamo",
+    ),
     ("anti_entropy_interval", "anti_entropy", "true"),
     ("blind-repair", "read_repair", "true"),
     ("ack-before-durable", "sync_writes", "true"),

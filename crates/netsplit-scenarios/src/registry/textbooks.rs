@@ -51,7 +51,14 @@ pub(crate) const TEXTBOOKS: [Textbook; 14] = [
 ];
 
 /// The settings for which a scenario that was saved from a sequence may have other values than its text gives.
-pub(crate) const CORRECTED: [&str; 3] = ["flexible", "round_robin", "skip_dead_coordinator"];
+pub(crate) const CORRECTED: [&str; 4] =
+    ["flexible", "round_robin", "skip_dead_coordinator", FAILURE_DETECTOR];
+
+/// The setting with which a server remembers who has not answered.
+pub(crate) const FAILURE_DETECTOR: &str = "failure_detector";
+/// The settings that speak of a failure detector, or that can choose a system which needs one.
+pub(crate) const WITH_FAILURE_DETECTOR: [&str; 4] =
+    [presets::PARAMETER, "quorum", "replica_timeout", "probe_interval"];
 
 /// The first words of the transcripts, which no protocol plays.
 const MESSAGES: &str = "messages";

@@ -250,7 +250,10 @@ fn play_as_saved(text: &str, saved: &Scenario) -> Option<Played> {
     let (mut plan, None) = read::read(&with_code).ok()? else { return None };
     text.clone_into(&mut plan.text);
     for name in textbooks::CORRECTED {
-        saved.params.get(name).into_iter().for_each(|value| plan.scenario.set_param(name, value.clone()));
+        match saved.params.get(name) {
+            Some(value) => plan.scenario.set_param(name, value.clone()),
+            None => drop(plan.scenario.params.remove(name)),
+        }
     }
     play::play(&plan).ok()
 }

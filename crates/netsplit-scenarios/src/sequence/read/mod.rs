@@ -180,6 +180,7 @@ fn read_system(text: &str, code: Option<Code>, end: usize) -> Read<(System, Vec<
     let mut rest = rest.collect();
     system.take_table(&mut rest)?;
     system.choose_clocks(&rest);
+    system.choose_detector(&rest);
     // A `show` line may name clients, which are known only with the other lines.
     rest.splice(..0, shows);
     Ok((system, rest))

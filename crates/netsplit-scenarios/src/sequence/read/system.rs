@@ -4,10 +4,10 @@ use netsplit_sim::describe::{About, ParamKind, ParamValue};
 use netsplit_sim::run::Run;
 use netsplit_words::{in_english, say};
 
-use super::constants;
 use super::names::{new_name, position};
 use super::table::{self, Table};
 use super::words::{self, Read, Words};
+use super::{constants, offers};
 use crate::document::error::clip;
 use crate::document::run_record::RunRecord;
 use crate::document::{Scenario, limits};
@@ -16,6 +16,7 @@ use crate::registry::sequence_scripts::{self, error_in};
 use crate::registry::textbooks::{self, TEXTBOOKS, Textbook};
 use crate::registry::{self, log_tables, presets};
 use crate::sequence::code::{self, Code};
+use crate::sequence::offers::HANDOVER;
 use crate::sequence::{Correction, Mistake, record};
 use crate::warnings;
 
@@ -227,6 +228,23 @@ impl System {
             // The author's own setting comes later, and wins.
             self.settings
                 .insert(0, (self.first_line, (presets::CLIENT_TIMESTAMPS, ParamValue::Switch(false))));
+        }
+    }
+
+    /// A reader cannot see whom a server suspects, so in a figure each request is tried afresh, unless the author's
+    /// settings or switches speak of failure detection.
+    pub(super) fn choose_detector(&mut self, lines: &[Words<'_>]) {
+        let offers = Vec::from_iter(lines.iter().filter(|words| offers::is_offer(words, &self.servers)));
+        let is_figure = !offers.is_empty() || lines.iter().any(|words| words.clone().eat(HANDOVER));
+        let is_named =
+            |name: &&str| self.line_of(name).is_some() || offers.iter().any(|words| words.has(name));
+        if is_figure
+            && self.about.params.iter().any(|param| param.name == textbooks::FAILURE_DETECTOR)
+            && !textbooks::WITH_FAILURE_DETECTOR.iter().any(is_named)
+        {
+            // The author's own setting comes later, and wins.
+            self.settings
+                .insert(0, (self.first_line, (textbooks::FAILURE_DETECTOR, ParamValue::Switch(false))));
         }
     }
 
