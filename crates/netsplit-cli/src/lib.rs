@@ -35,6 +35,7 @@ mod explanation;
 mod fences;
 mod file_kind;
 mod files;
+mod futile_offers;
 mod handed_in;
 mod image;
 mod inconsistency;

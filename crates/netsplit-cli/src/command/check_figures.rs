@@ -20,7 +20,7 @@ use crate::diagnostics::visible;
 use crate::exit::Exit;
 use crate::fences::{self, Fence, Figures};
 use crate::inconsistency::{is_expected, unannounced_losses};
-use crate::source;
+use crate::{futile_offers, source};
 
 /// Why a figure fails, at a line of its sequence.
 struct Failure {
@@ -172,6 +172,9 @@ fn faulty_offers(draft: &Draft) -> Result<Vec<Failure>> {
         if let Err(reason) = Figure::of(&Draft::new(&control.text)?, Moving::LastTap) {
             all.push(failure(control.number, format!("“{}” cannot be played: {reason}", control.name)));
         }
+    }
+    if all.is_empty() {
+        all.extend(futile_offers::find(draft)?.into_iter().map(|futile| failure(futile.line, futile.reason)));
     }
     Ok(all)
 }

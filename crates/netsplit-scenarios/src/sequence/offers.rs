@@ -38,7 +38,9 @@ pub struct Button {
     /// The server that its line is about.
     pub server: NodeId,
     /// Whether it sends a request to that server.
-    pub(super) is_request: bool,
+    pub is_request: bool,
+    /// Whether its line names the servers that take part, as with `reaching`.
+    pub has_audience: bool,
     /// The author's label.
     pub label: Option<String>,
     /// What it does, in a word or two of the reader's language.
@@ -78,6 +80,11 @@ pub struct Switch {
 impl Switch {
     /// The line that chooses one of its values.
     pub(super) fn line(&self, value: &str) -> String {
-        format!("set {}={value}", self.name)
+        setting(&self.name, value)
     }
+}
+
+/// The line that gives a setting a value.
+pub(super) fn setting(name: &str, value: &str) -> String {
+    format!("set {name}={value}")
 }

@@ -7,7 +7,7 @@ use netsplit_words::say;
 
 use super::Draft;
 use super::forms::Kind;
-use super::offers::{Button, HANDOVER, Offers, Switch};
+use super::offers::{Button, HANDOVER, Offers, Switch, setting};
 use super::read::names::position;
 use crate::registry::textbooks;
 
@@ -79,21 +79,34 @@ impl Draft {
 
     /// What a button does while its server has this status.
     pub fn press(&self, button: &Button, status: Status) -> Press {
-        let server = self.plan().names.node(button.server);
+        if let Some(line) = self.return_of(button.server, status).filter(|_| self.brings_back(button, status))
+        {
+            let label = if status == Status::Crashed { say!("Restart") } else { say!("Resume") };
+            return Press { label: label.to_owned(), line };
+        }
+        let mut line = button.line.clone();
+        if let Some(gap) = button.gap_for_value {
+            line.insert_str(gap, &format!("{} ", self.next_letter()));
+        }
+        Press { label: self.label_of(button), line: line.replace("= ", "=") }
+    }
+
+    /// Whether this is the one button that brings its server back from a status: the first that can cause it.
+    fn brings_back(&self, button: &Button, status: Status) -> bool {
+        let stopping =
+            || self.offers().buttons.iter().filter(|it| it.server == button.server && it.stops.is_some());
+        let own = stopping().find(|it| it.stops == Some(status));
+        // The scene may have crashed a server that a reader can only pause.
+        own.or_else(|| stopping().next().filter(|_| status == Status::Crashed)) == Some(button)
+    }
+
+    /// The line that brings a server back from this status, unless it is up.
+    pub fn return_of(&self, server: NodeId, status: Status) -> Option<String> {
+        let server = self.plan().names.node(server);
         match status {
-            Status::Crashed if button.stops.is_some() => {
-                Press { label: say!("Restart").to_owned(), line: format!("{server} restarts") }
-            }
-            Status::Paused if button.stops == Some(status) => {
-                Press { label: say!("Resume").to_owned(), line: format!("{server} resumes") }
-            }
-            _ => {
-                let mut line = button.line.clone();
-                if let Some(gap) = button.gap_for_value {
-                    line.insert_str(gap, &format!("{} ", self.next_letter()));
-                }
-                Press { label: self.label_of(button), line: line.replace("= ", "=") }
-            }
+            Status::Up => None,
+            Status::Crashed => Some(format!("{server} restarts")),
+            Status::Paused => Some(format!("{server} resumes")),
         }
     }
 
@@ -131,6 +144,13 @@ impl Draft {
         let end = lines[..code].iter().rposition(|line| !line.trim().is_empty()).map_or(0, |last| last + 1);
         let handover = (self.scene_steps() == self.steps().len()).then_some(HANDOVER);
         lines.splice(end..end, handover.into_iter().chain([line]).map(str::to_owned));
+        lines.join("\n")
+    }
+
+    /// The text with a further setting, which goes below the others and so overrides them.
+    pub fn with_setting(&self, name: &str, value: &str) -> String {
+        let mut lines = self.lines();
+        lines.insert(self.plan().system_end, setting(name, value));
         lines.join("\n")
     }
 

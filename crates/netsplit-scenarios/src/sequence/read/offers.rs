@@ -212,6 +212,7 @@ impl Reader {
             actor: arguments.client.unwrap_or(server),
             server,
             is_request: form.kind == Kind::Request,
+            has_audience: arguments.audience.reached.is_some() || arguments.audience.answering.is_some(),
             label,
             verb: verb(form, action),
             line: action.text.to_owned(),
