@@ -124,9 +124,14 @@ fn badges(picture: &NodePicture, facts: &NodeFacts, sizes: &Sizes) -> Content {
     Content::List((1..).zip(captions(picture, facts, sizes)).map(line).collect())
 }
 
+/// The letter of a role on the stage, where a capital is a value.
+pub const fn role_sign(letter: char) -> char {
+    letter.to_ascii_lowercase()
+}
+
 fn letter(letter: char, size: f64, transform: String) -> Box<Element> {
     let disc = element!("circle", "r" = (size * 0.31).clamp(7.5, 10.0));
-    let words = element!("text", "y" = "4").words(letter.to_string());
+    let words = element!("text", "y" = "4").words(role_sign(letter).to_string());
     element!("g", "class" = "node-letter", "transform" = transform).with(vec![disc.into(), words.into()])
 }
 

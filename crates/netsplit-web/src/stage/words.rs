@@ -3,6 +3,7 @@
 use netsplit_scenarios::subject::Subject;
 use netsplit_sim::describe::Paper;
 use netsplit_sim::id::Step;
+use netsplit_view::drawing::node::role_sign;
 use netsplit_view::stage::{LegendItem, LegendKind};
 use netsplit_view::text::sentence::Headline;
 use netsplit_words::say;
@@ -106,7 +107,7 @@ pub fn legend(legend: &Legend) -> Html {
 fn entry(item: &LegendItem) -> Html {
     match item.kind {
         LegendKind::Role => html! {
-            <li><b class={classes!("role", tone::class(item.tone))}>{ item.letter }</b>{ item.text }</li>
+            <li><b class={classes!("role", tone::class(item.tone))}>{ role_sign(item.letter) }</b>{ item.text }</li>
         },
         LegendKind::Message => html! {
             <li class={tone::class(item.tone)}><i class="dot">{ item.letter }</i>{ item.text }</li>

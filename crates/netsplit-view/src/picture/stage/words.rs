@@ -4,6 +4,7 @@ use netsplit_sim::describe::Paper;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
+use crate::drawing::node::role_sign;
 use crate::geometry::Point;
 use crate::stage::LegendKind;
 use crate::stage::board;
@@ -37,6 +38,9 @@ pub(super) fn legend(markup: &mut Markup, ground: &DrawContext, run: &dyn Run) {
         Vec::from_iter(kinds.iter().filter_map(|kind| run.about().messages.get(usize::from(*kind))));
     let mut items = legend::seen(run);
     items.retain(|item| item.kind == LegendKind::Role || lettered.iter().any(|kind| kind.short == item.text));
+    for item in items.iter_mut().filter(|item| item.kind == LegendKind::Role) {
+        item.letter = role_sign(item.letter);
+    }
     let beside = legend::draw(markup, ground.theme, at, &items);
     legend::minor(markup, ground.theme, beside, cells, arcs);
 }

@@ -1,7 +1,9 @@
 //! A server's data, as it stands beside the server: cells of a log, or rows of text.
 
+use netsplit_sim::describe::state_facts::{EntryKind, ServerFacts};
 use netsplit_sim::describe::{LogCell, LogPanel, NodeView, Panel, Window};
 use netsplit_sim::run::Run;
+use netsplit_words::say;
 
 use super::node_picture::{LEAST_WITH_CAPTION, NodePicture, StorePicture, cell};
 use crate::format;
@@ -62,7 +64,8 @@ pub(in crate::stage) fn store(view: &NodeView, sizes: Sizes) -> StorePicture {
 /// A server's data as one row with its name, for where it cannot stand beside the server. The longest form comes first.
 pub(in crate::stage) fn named_rows(run: &dyn Run, node: &NodePicture) -> Vec<String> {
     let view = run.node_in(node.id, Window { width: 12, ..Window::END });
-    if run.state_facts().server(node.id, &view).only_value.is_some_and(|value| value.text() == node.badge) {
+    let facts = run.state_facts().server(node.id, &view);
+    if facts.only_value.as_ref().is_some_and(|value| value.text() == node.badge) {
         return Vec::new();
     }
     let row = |items: &[String], before: &str, after: &str| {
@@ -73,10 +76,11 @@ pub(in crate::stage) fn named_rows(run: &dyn Run, node: &NodePicture) -> Vec<Str
         Some(Panel::Log(log)) => {
             let item = |it: &LogCell| match log.list_name() {
                 Some(_) => it.title.clone(),
-                None => [it.label.clone(), format::subscript(it.epoch)].concat(),
+                None => entry_in_words(it, log, &facts),
             };
             let items = Vec::from_iter(log.entries.iter().map(item));
-            let tail = |count| row(&items[items.len() - count..], dots(count, log.last), "");
+            let earlier = |count: usize| if (count as u64) < log.last { "… " } else { "" };
+            let tail = |count| row(&items[items.len() - count..], earlier(count), "");
             (1..=items.len().min(3)).rev().map(tail).collect()
         }
         Some(Panel::Table(table)) => {
@@ -86,6 +90,16 @@ pub(in crate::stage) fn named_rows(run: &dyn Run, node: &NodePicture) -> Vec<Str
             (0..cells.len()).map(|from| row(&cells[from..], "", more)).collect()
         }
         _ => Vec::new(),
+    }
+}
+
+/// A row has no legend, so it uses no signs. It has the terms only if they differ.
+fn entry_in_words(entry: &LogCell, log: &LogPanel, facts: &ServerFacts) -> String {
+    match facts.entries.iter().find(|(index, _)| *index == entry.index) {
+        Some((_, EntryKind::Read { .. })) => say!("read").to_owned(),
+        Some((_, EntryKind::NoOp)) => say!("no-op").to_owned(),
+        _ if log.entries.iter().all(|other| other.epoch == entry.epoch) => entry.label.clone(),
+        _ => [entry.label.clone(), format::subscript(entry.epoch)].concat(),
     }
 }
 
@@ -109,4 +123,32 @@ fn list_row(list: &LogPanel, letters: usize) -> Option<String> {
         format!("{name}: {earlier}{}", items[items.len() - count..].join(" "))
     });
     tails.chain([format!("{name} ({})", list.last)]).find(|row| row.chars().count() <= letters)
+}
+
+#[cfg(test)]
+mod tests {
+    use netsplit_scenarios::open::open;
+    use netsplit_scenarios::sequence::play;
+    use netsplit_sim::id::NodeId;
+
+    use super::entry_in_words;
+
+    fn row(lines: &str) -> Vec<String> {
+        let mut run = open(&play(&lines.replace("; ", "\n")).unwrap().record).unwrap();
+        run.seek(run.until()).unwrap();
+        let _names = run.use_names();
+        let view = run.node(NodeId::server(0));
+        let (log, facts) = (view.logs().next().unwrap(), run.state_facts().server(NodeId::server(0), &view));
+        log.entries.iter().map(|entry| entry_in_words(entry, log, &facts)).collect()
+    }
+
+    #[test]
+    fn a_log_in_one_row_has_words_instead_of_signs() {
+        let first = "raft 3; set leader_noop=true; S1 is elected; S1 writes A; S1 reads";
+        assert_eq!(row(first), ["no-op", "A", "read"]);
+        assert_eq!(
+            row(&format!("{first}; S2 is elected; S2 writes B")),
+            ["no-op", "A₁", "read", "no-op", "B₂"]
+        );
+    }
 }
