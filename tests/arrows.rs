@@ -294,7 +294,7 @@ fn only_the_assessment_calls_the_checkers() {
         "judge_with",
         "begin_linearizable",
         "begin_regular",
-        "lost::fates",
+        ".replacements()",
     ];
     // A typed history is no run, and is checked against models of its own.
     const ALLOWED: [&str; 3] =

@@ -1,7 +1,6 @@
 //! Tests the register's model card: each design under random settings and the faults that it tolerates.
 
-use netsplit_checkers::convergence::Replica;
-use netsplit_checkers::lost::{Count, Finals, fates};
+use netsplit_scenarios::assessment::Writes;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::faults::profile::FaultKind;
 use netsplit_seeds::at_least;
@@ -144,29 +143,10 @@ fn ap_with_siblings_keeps_every_acknowledged_write_that_nobody_replaced() {
         1..=at_least(SEEDS),
         |seed| trials.trial(seed),
         |_, run| {
-            let history = netsplit_scenarios::registry::judge::history(run, run.step()).expect("a short run");
-            let finals = Finals::of_replicas(&history, &replicas(run));
-            match Count::of(&fates(&history, &finals, None)) {
-                Count { lost: 0, lost_ties: 0, .. } => Ok(()),
-                count => Err(count.sentence()),
-            }
+            let writes = Writes::of(run);
+            if writes.missing.is_empty() { Ok(()) } else { Err(format!("{writes:?}")) }
         },
     );
-}
-
-/// Returns the contents of each replica in the checkers' format.
-fn replicas(run: &dyn Run) -> Vec<Replica> {
-    use netsplit_checkers::history::{Key, Value};
-    let held = run.replicas();
-    let value = |numbers: &Vec<i64>| match numbers[..] {
-        [] => Value::Absent,
-        [only] => Value::Number(only),
-        _ => Value::Many(numbers.as_slice().into()),
-    };
-    let replica = |id: NodeId| {
-        held.iter().filter_map(|(key, at)| Some((Key(*key), value(at.get(&id)?)))).collect::<Replica>()
-    };
-    run.topology().servers().map(replica).collect()
 }
 
 #[test]

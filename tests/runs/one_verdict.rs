@@ -111,8 +111,8 @@ fn agreed_findings(document: &Value) -> (Findings, bool) {
         let options = Options { want: Some(want.to_owned()), ..Options::default() };
         Search::new(&record, &options).unwrap().replay(record.clone()).unwrap().finish().finding.is_some()
     };
-    // Where no replica shows a value, the search has to go by the reads.
-    if !run.replicas().is_empty() {
+    // Where copies cannot be followed, the search has to go by the reads.
+    if run.facts().precedence().is_some() {
         assert_eq!(finds("lost-write"), shown.has_lost_write, "the search for a lost write in {document}");
     }
     if Tolerance::of(&record).unwrap().consistency.is_some_and(|promised| promised.name() == claim.0) {

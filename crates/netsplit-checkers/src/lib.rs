@@ -11,7 +11,6 @@ pub mod evidence;
 pub mod generated;
 pub mod history;
 pub mod linear;
-pub mod lost;
 pub mod measures;
 pub mod model;
 pub mod regular;

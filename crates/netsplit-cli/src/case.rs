@@ -5,18 +5,17 @@ use std::sync::Arc;
 
 use anyhow::{Context, Result, bail, ensure};
 use netsplit_checkers::history::{History, Row};
-use netsplit_checkers::lost::Count;
 use netsplit_checkers::model::Model;
 use netsplit_formats::history::alternatives::Alternatives;
 use netsplit_formats::history::initial::Initial;
 use netsplit_formats::history::reading::Reading;
 use netsplit_formats::history::{self, Band, Clock, ExportHistory, Imported, Lines, Names};
-use netsplit_scenarios::assessment::ClientHistory;
+use netsplit_scenarios::assessment::{ClientHistory, Writes};
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::run::Run;
 use netsplit_view::history::account::{Fault, FaultKind};
-use netsplit_view::history::losses::Losses;
+use netsplit_view::history::losses;
 use netsplit_view::history::{Account, naming};
 
 /// A client history.
@@ -111,12 +110,10 @@ impl Case {
         let account = Account::of_run(run, Arc::clone(&clients.history));
         let band = |fault: &Fault| Band { label: fault.label.clone(), from: fault.from, to: fault.to };
         let bands = account.faults.iter().map(band).collect();
-        let losses = Losses::of(run, &account);
-        let has_lost_write = losses.iter().flat_map(|losses| &losses.lost).any(|(_, fate)| fate.is_loss());
-        let losses = losses.map_or_else(Vec::new, |losses| {
-            let count = [losses.count.sentence()].into_iter().filter(|_| losses.count != Count::default());
-            count.chain(losses.told(&account)).collect()
-        });
+        let writes = Writes::of(run);
+        let has_lost_write = writes.lost().next().is_some();
+        let losses =
+            writes.missing.iter().map(|(row, fate)| losses::sentence(run, &account, *row, *fate)).collect();
         Ok(Self {
             title: title.to_owned(),
             account,

@@ -100,8 +100,11 @@ pub(crate) fn unannounced_losses<'a>(draft: &Draft, expected: &Expected, run: &'
         matches!(anomaly.cause, Cause::Answer(row) if history[row].operation.key == key)
             && is_expected(anomaly, expected, run)
     };
+    // With consensus, a loss is the very thing that a violated property lets happen.
+    let is_implied = run.facts().log().is_some() && !expected.violated.is_empty();
     let is_announced = |write: &&OpRow| {
-        expected.is_lost(&write.operation)
+        is_implied
+            || expected.is_lost(&write.operation)
             || anomalies::find(draft, run).iter().any(|it| is_stale_read(it, write.operation.key))
     };
     Writes::of(run).lost().map(|(row, _)| &history[row]).filter(|write| !is_announced(write)).collect()

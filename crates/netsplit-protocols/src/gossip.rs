@@ -126,6 +126,9 @@ impl Peer {
     }
 
     fn learn(&mut self, key: u32, update: Update, ctx: &mut Context<'_>) {
+        if let Some(old) = ctx.disk().get(key) {
+            ctx.give_up(key, old.value(), Some(update.value()));
+        }
         ctx.persist((key, update));
         self.has_heard = true;
         if self.news.is_empty() {
@@ -246,7 +249,11 @@ impl Describe for Gossip {
     }
 
     fn facts(_config: &Config, _about: &About) -> Facts {
-        Facts::default().with_replicas().with_requests([kind::CLIENT_REQUEST]).with_evidence(EVIDENCE)
+        Facts::default()
+            .with_replicas()
+            .with_precedence(Some(Precedence::Timestamps))
+            .with_requests([kind::CLIENT_REQUEST])
+            .with_evidence(EVIDENCE)
     }
 
     fn papers() -> &'static [Paper] {
@@ -310,8 +317,8 @@ impl Describe for Gossip {
         replicas(world)
     }
 
-    fn copies(world: &World<Self>, key: u32) -> Vec<Vec<i64>> {
-        world.topology().servers().map(|id| world.disk(id).numbers(key)).collect()
+    fn copies(world: &World<Self>, server: NodeId, keys: &[u32]) -> Vec<StoredCopy> {
+        world.disk(server).copies(keys)
     }
 }
 

@@ -1,5 +1,6 @@
 //! The record of what happened: one row per event or intervention, each with its cause.
 
+use crate::copies::GivenUp;
 use crate::history::{Deferred, Operation, Outcome};
 use crate::id::{MessageId, NodeId, ProcessId, Step, TimerName};
 use crate::intervention::NoEffect;
@@ -175,6 +176,8 @@ pub struct StepReport {
     pub changed: Vec<Sent>,
     /// The changes to the history.
     pub history: Vec<HistoryChange>,
+    /// The values that the server has given up.
+    pub given_up: Vec<GivenUp>,
 }
 
 impl StepReport {
@@ -192,5 +195,6 @@ impl StepReport {
         self.sizes.clear();
         self.changed.clear();
         self.history.clear();
+        self.given_up.clear();
     }
 }

@@ -163,9 +163,6 @@ pub struct OpRow {
     pub received: Option<Moment>,
     /// The event of the response, and the outcome; `None` while it is pending.
     pub returned: Option<(Moment, Outcome)>,
-    /// For a write or a compare-and-set, the value that all replicas held at its invocation, if all servers were up
-    /// and agreed. Once it has overwritten that value, nothing else shows that an earlier write was missing.
-    pub replaces: Option<Value>,
 }
 
 impl OpRow {

@@ -16,6 +16,7 @@
 //! | the server that a fault for the leader strikes | `leader` |
 //! | what became of an operator's orders | `order` |
 //! | events and their execution | [`event`], [`world`] |
+//! | what servers hold, and which writes have replaced which | [`copies`] |
 //! | the life cycle of a message | [`journey`] |
 //! | serializing run data in documents | serde's derives, with the bounds of [`bounded`] and [`limits`] |
 //! | a protocol without time, for exhaustive search | `transitions` |
@@ -35,6 +36,7 @@ pub mod clock;
 pub mod collections;
 pub mod conditions;
 pub mod context;
+pub mod copies;
 pub mod describe;
 pub mod encode;
 pub mod event;

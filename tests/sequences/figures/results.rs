@@ -5,6 +5,7 @@ use std::fmt::Write as _;
 use expect_test::expect;
 use netsplit_scenarios::sequence::Draft;
 use netsplit_scenarios::sequence::taps::MOST_TAPS;
+use netsplit_view::figure::state::Ending;
 
 use super::{AP, CP, QUORUMS, RAFT, controls, draft, figure, pressed};
 
@@ -247,6 +248,60 @@ fn a_write_that_was_done_can_be_lost() {
         B was acknowledged, but no server has it now: it is lost. The servers keep A.
         Without the wrong clock of S2, B is not lost.
     "#]].assert_eq(&why(skewed, taps));
+}
+
+/// What the clients' marks say.
+fn marks(lines: &str, names: &str) -> Vec<Ending> {
+    figure(&pressed(lines, names)).state().results.iter().map(|result| result.ending).collect()
+}
+
+#[test]
+fn a_write_that_loses_a_conflict_alarms_marks_its_client_and_is_explained() {
+    let both = "ap 2; offer Alice writes at S1; offer Bob writes at S2; offer wall";
+    let taps = "wall, Write: Alice, Write: Bob, wall";
+    let healed = pressed(both, taps);
+    assert!(figure(&healed).outcome().is_alarm);
+    assert_eq!(figure(&healed).outcome().text, "The write of A was done, but it has lost a conflict with B.");
+    assert_eq!(marks(both, taps), [Ending::Done, Ending::Lost]);
+    assert_eq!(marks(both, &format!("{taps}, Write: Alice")), [Ending::Done, Ending::Done]);
+    assert_eq!(marks(both, "Write: Alice, Write: Bob"), [Ending::Done, Ending::Done]);
+    expect![""].assert_eq(&why(both, taps));
+}
+
+#[test]
+fn a_write_of_the_scene_is_lost_with_the_last_disk() {
+    let raft =
+        "raft 2; S1 is elected; Alice writes A at S1; offer S1 loses its disk; offer S2 loses its disk";
+    let draft = pressed(raft, "Wipe disk: S1, Wipe disk: S2");
+    assert_eq!(figure(&draft).outcome().text, "The write of A was done, but now it is lost.");
+    assert_eq!(marks(raft, "Wipe disk: S1, Wipe disk: S2"), [Ending::Lost]);
+    assert_eq!(marks(raft, "Wipe disk: S1"), []);
+}
+
+#[test]
+fn quorums_try_every_request_afresh_unless_the_author_asks_for_failure_detection() {
+    let price = "quorums 3; set w=3, r=1; S3 crashes; offer Alice writes at S1";
+    expect![""].assert_eq(&told(price, "Write, Write"));
+    assert_eq!(marks(price, "Write, Write"), [Ending::NoAnswer]);
+    assert_eq!(marks(&price.replace("r=1", "failure_detector=true"), "Write, Write"), [Ending::Refused]);
+    let unheard = "quorums 3; offer Alice writes at S1, reaching nobody; offer Bob reads at S1";
+    assert_eq!(marks(unheard, "Write, Read"), [Ending::NoAnswer, Ending::Read]);
+}
+
+#[test]
+fn a_server_that_is_down_has_one_button_that_restarts_it() {
+    let draft = pressed("ap 2; offer S1 pauses; offer S1 crashes; offer S1 loses its disk", "Crash");
+    assert_eq!(controls(&draft).iter().filter(|control| control.label == "Restart").count(), 1);
+}
+
+#[test]
+fn a_stale_read_without_a_value_is_only_stale() {
+    let draft = pressed("ap 2; cut S1 Alice | S2 Bob; Alice writes A at S1; offer Bob reads at S2", "Read");
+    let results = figure(&draft).state().results.clone();
+    assert_eq!(
+        Vec::from_iter(results.iter().map(|it| (it.ending, it.tile.is_some()))),
+        [(Ending::Stale, false)]
+    );
 }
 
 #[test]

@@ -26,6 +26,7 @@ mod histories;
 mod ignoring;
 mod inconsistency;
 mod judging;
+mod losses;
 // The examples are written for a POSIX shell.
 #[cfg(unix)]
 mod manual;

@@ -85,8 +85,8 @@ impl Claim {
                 properties.map(|(_, it)| it).find(|it| it.name == *name).map_or(Needs::Runs, |it| it.needs)
             }
             Goal::Inconsistent(_) => Needs::History,
-            Goal::LostWrite if run.facts().shows_replicas() => Needs::Writes,
-            // Without a view of the replicas, only a later read can show a loss.
+            Goal::LostWrite if run.facts().precedence().is_some() => Needs::Writes,
+            // Where copies cannot be followed, only a later read can show a loss.
             Goal::LostWrite | Goal::StaleRead => Needs::ReadsOfWrites,
             Goal::NoProgress => Needs::Answers,
             Goal::TwoLeaders | Goal::SplitVote => Needs::Elections,

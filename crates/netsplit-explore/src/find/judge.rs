@@ -5,7 +5,7 @@ use netsplit_checkers::history::History;
 use netsplit_checkers::measures::Stale;
 use netsplit_checkers::search::Budget;
 use netsplit_checkers::verdict::{Consistency, Verdict};
-use netsplit_scenarios::assessment::{ClientHistory, Writes, has_given_up};
+use netsplit_scenarios::assessment::{ClientHistory, Writes, has_given_up, is_any_lost};
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::document::expectation::{Claim, Expectation};
 use netsplit_scenarios::edit::code;
@@ -13,7 +13,7 @@ use netsplit_scenarios::exercise::deadline;
 use netsplit_scenarios::expect::{Tally, missing_now};
 use netsplit_scenarios::faults::whole_faults::is_fault;
 use netsplit_scenarios::registry::blind_spots::check_status;
-use netsplit_scenarios::registry::judge::{history, model, operation, with_vanished_keys};
+use netsplit_scenarios::registry::judge::{history, model, operation};
 use netsplit_sim::describe::Violation;
 use netsplit_sim::event::EventKind;
 use netsplit_sim::history::{Moment, OpRow, Outcome};
@@ -138,7 +138,7 @@ impl Judge {
                 let sentence = say!("{client} reads a value that had been overwritten.", client = row.client);
                 Some(self.met(row.returned.as_ref()?.0, sentence))
             }
-            Goal::LostWrite => self.lost_write(run, calm),
+            Goal::LostWrite => is_any_lost(run, calm + self.recovery).then(|| loss(run)),
             Goal::NoProgress => {
                 let mut late = since(run, calm + self.recovery).peekable();
                 let is_stuck = late.peek().is_some() && !late.any(is_answered);
@@ -225,16 +225,6 @@ impl Judge {
         let sentence =
             say!("With the answer to {client}, the history is not {model}.", client, model = claim.name());
         Some(Met { goal: Goal::Inconsistent(Claim(claim.name())), moment, sentence })
-    }
-
-    /// A protocol that does not report its replicas has lost a write if reads still miss it after recovery.
-    fn lost_write(&self, run: &dyn Run, calm: SimTime) -> Option<Met> {
-        let is_lost = if with_vanished_keys(run, run.replicas()).is_empty() {
-            stale_reads(run, &history(run, run.step())?).any(|row| row.invoked.time >= calm + self.recovery)
-        } else {
-            Writes::of(run).lost().next().is_some()
-        };
-        is_lost.then(|| loss(run))
     }
 
     /// If the protocol promises that reads see every acknowledged write, a lost one is a failure before anybody reads it.

@@ -152,7 +152,7 @@ fn a_write_is_lost_only_if_the_lost_site_could_acknowledge_it_and_the_linked_run
         );
         let mut run = open(&opened.record).unwrap();
         run.seek(run.until()).unwrap();
-        assert_eq!(Writes::of(&*run).doubt == Some(assessment::Doubt::Stranded), is_lost, "{item}");
+        assert_eq!(Writes::of(&*run).doubt() == Some(assessment::Doubt::Stranded), is_lost, "{item}");
     }
 }
 

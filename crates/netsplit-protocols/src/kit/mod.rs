@@ -6,7 +6,7 @@
 //! | parameters and flaws: the form's table, and the values that servers use | `params.rs` |
 //! | a client that sends requests, follows redirects, retries and times out | `client.rs` |
 //! | a last-write-wins store | `store.rs` |
-//! | what the replicas of a store hold | `replicas.rs` |
+//! | what the replicas of a store hold, and what they give up | `replicas.rs` |
 //! | the key-value state that operations are executed on | `key_values.rs` |
 //! | a long vector that is cheap to clone | `cow_vec.rs` |
 //! | booting a run | `boots.rs` |
@@ -34,4 +34,4 @@ pub(crate) mod shown;
 pub(crate) mod store;
 pub(crate) mod tables;
 
-pub(crate) use replicas::replicas;
+pub(crate) use replicas::{copies, copies_in_log, replicas, report_change, values};

@@ -3,6 +3,7 @@
 pub(crate) use std::collections::{BTreeMap, BTreeSet};
 
 pub(crate) use netsplit_sim::context::ServerContext;
+pub(crate) use netsplit_sim::copies::{Precedence, StoredCopy};
 pub(crate) use netsplit_sim::describe::display::MessageLabel;
 pub(crate) use netsplit_sim::describe::state_facts::{ServerFacts, SideFacts};
 pub(crate) use netsplit_sim::describe::{

@@ -1,7 +1,11 @@
-//! What the replicas of a store hold.
+//! What the replicas of a store hold, and what they give up.
 
+use netsplit_sim::context::ServerContext;
+use netsplit_sim::copies::StoredCopy;
 use netsplit_sim::describe::Replicas;
+use netsplit_sim::history::{Operation, Value};
 use netsplit_sim::id::NodeId;
+use netsplit_sim::protocol::Protocol;
 
 /// The table for these keys, which may repeat. It inserts, because collecting would link a sort for each type of map.
 pub(crate) fn replicas<Held: Iterator<Item = (NodeId, Vec<i64>)>>(
@@ -15,4 +19,31 @@ pub(crate) fn replicas<Held: Iterator<Item = (NodeId, Vec<i64>)>>(
         }
     }
     replicas
+}
+
+/// The values of a replica that has these numbers under a key. Without any, it has what a delete leaves.
+pub(crate) fn values(numbers: &[i64]) -> impl Iterator<Item = Value> + Clone {
+    numbers.iter().copied().map(Value::Number).chain(numbers.is_empty().then_some(Value::Absent))
+}
+
+/// The copies of a replica that has these numbers under a key.
+pub(crate) fn copies(key: u32, numbers: &[i64], rank: Option<i64>) -> impl Iterator<Item = StoredCopy> {
+    values(numbers).map(move |value| StoredCopy { key, value, rank })
+}
+
+/// The copies in a log: the values of its snapshot, and the writes among its entries.
+pub(crate) fn copies_in_log(
+    snapshot: impl Iterator<Item = (u32, Value)>,
+    entries: impl Iterator<Item = Operation>,
+) -> Vec<StoredCopy> {
+    let writes = entries.filter(Operation::overwrites).map(|write| (write.key, write.value));
+    snapshot.chain(writes).map(|(key, value)| StoredCopy { key, value, rank: None }).collect()
+}
+
+/// Reports that a replica's numbers under a key change from `old` to `new`. Siblings that stay replace nothing.
+pub(crate) fn report_change<P: Protocol>(key: u32, [old, new]: [&[i64]; 2], ctx: &mut ServerContext<'_, P>) {
+    let only_in = |own, other| values(own).filter(move |value| values(other).all(|it| it != *value));
+    for gone in only_in(old, new) {
+        only_in(new, old).for_each(|come| ctx.give_up(key, gone, Some(come)));
+    }
 }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use netsplit_sim::clock::LocalTime;
+use netsplit_sim::copies::StoredCopy;
 use netsplit_sim::describe::state_facts::OnlyValue;
 use netsplit_sim::describe::{Panel, Replicas, TablePanel, shown_key, shown_value, value_arg};
 use netsplit_sim::encode::Encode;
@@ -107,8 +108,17 @@ impl Store {
         Some(super::shown::only_value(shown_key(*key), &shown_value(update.value())))
     }
 
+    /// Its copies of these keys.
+    pub(crate) fn copies(&self, keys: &[u32]) -> Vec<StoredCopy> {
+        let copy = |key: &u32| {
+            let update = self.get(*key)?;
+            Some(StoredCopy { key: *key, value: update.value(), rank: Some(update.written.0) })
+        };
+        keys.iter().filter_map(copy).collect()
+    }
+
     /// The number under a key, if it has one.
-    pub(crate) fn numbers(&self, key: u32) -> Vec<i64> {
+    fn numbers(&self, key: u32) -> Vec<i64> {
         self.get(key).map(|update| update.number).into_iter().collect()
     }
 }

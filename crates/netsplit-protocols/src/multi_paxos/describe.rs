@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_sim::copies::{Precedence, StoredCopy};
 use netsplit_sim::describe::display::MessageLabel;
 use netsplit_sim::describe::state_facts::{BallotFacts, EntryKind, ServerFacts, SideFacts};
 use netsplit_sim::describe::{
@@ -38,6 +39,7 @@ impl Describe for MultiPaxos {
             .with_leaders([role::LEADER])
             .with_candidates([role::PROPOSER])
             .with_log(LogKind::Slots)
+            .with_precedence(Some(Precedence::Leader))
             .with_requests([kind::CLIENT_REQUEST])
             .with_evidence(super::evidence::EVIDENCE)
             .with_sequences(super::sequences::facts(config))
@@ -158,6 +160,13 @@ impl Describe for MultiPaxos {
             Message::Client(message) => message.label(),
             _ => MessageLabel::Kind,
         }
+    }
+
+    fn copies(world: &World<Self>, server: NodeId, _keys: &[u32]) -> Vec<StoredCopy> {
+        let disk = world.disk(server);
+        let chosen = (1..=disk.chosen.last_index()).filter_map(|index| disk.chosen.get(index));
+        let commands = chosen.chain(disk.accepted.values().map(|proposal| &proposal.command));
+        crate::kit::copies_in_log(std::iter::empty(), commands.flatten().map(|request| request.operation))
     }
 
     fn questions(world: &World<Self>, run: &dyn Run, about: Subject) -> Vec<Question> {

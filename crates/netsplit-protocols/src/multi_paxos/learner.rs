@@ -17,7 +17,11 @@ impl Server {
     pub(super) fn learn(&mut self, command: Command, ctx: &mut Context<'_>) {
         ctx.persist(Write::Learn(command));
         ctx.note(Note::new(rules::LEARN, [node(ctx.me), ctx.disk().chosen.last_index()]));
+        let old = command.map(|request| (request.operation.key, self.machine.value(request.operation.key)));
         let answer = self.machine.apply(command.as_ref());
+        if let Some((key, old)) = old {
+            ctx.give_up(key, old, Some(self.machine.value(key)));
+        }
         if let (Some(request), Some(answer), Role::Leader(leadership)) = (command, answer, &mut self.role)
             && leadership.waiting.remove(&(request.client, request.serial))
         {

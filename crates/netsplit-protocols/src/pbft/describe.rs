@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_sim::copies::{Precedence, StoredCopy};
 use netsplit_sim::describe::display::MessageLabel;
 use netsplit_sim::describe::state_facts::{ServerFacts, SideFacts};
 use netsplit_sim::describe::{
@@ -17,6 +18,7 @@ use super::about::ABOUT;
 use super::about::role;
 use super::client::Client;
 use super::config::{Behaviour, Config};
+use super::disk::Entry;
 use super::message::Message;
 use super::message::kind;
 use super::server::Server;
@@ -34,6 +36,7 @@ impl Describe for Pbft {
             .with_candidates([role::WAITING])
             .with_liars([role::LYING_PRIMARY, role::LIAR])
             .with_log(LogKind::Slots)
+            .with_precedence(Some(Precedence::Leader))
             .with_phases()
             .with_requests([kind::REQUEST])
             .with_evidence(super::evidence::EVIDENCE)
@@ -103,6 +106,12 @@ impl Describe for Pbft {
         // Finding a message takes a search, and this is asked for every message in every frame.
         behaviour != Behaviour::Honest
             && world.message(id).is_some_and(|message| liars::is_lie(behaviour, to, message))
+    }
+
+    fn copies(world: &World<Self>, server: NodeId, _keys: &[u32]) -> Vec<StoredCopy> {
+        let disk = world.disk(server);
+        let requests = disk.log.values().flat_map(Entry::requests);
+        crate::kit::copies_in_log(disk.checkpoint.state.values(), requests.map(|request| request.operation))
     }
 
     fn questions(world: &World<Self>, run: &dyn Run, about: Subject) -> Vec<Question> {

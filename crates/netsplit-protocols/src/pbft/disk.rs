@@ -35,6 +35,14 @@ pub struct Entry {
     pub committed: Option<Certificate>,
 }
 
+impl Entry {
+    /// The requests of its proposals.
+    pub(super) fn requests(&self) -> impl Iterator<Item = Request> + use<> {
+        let [prepared, committed] = [self.prepared, self.committed].map(|it| Some(it?.proposal));
+        [self.accepted, prepared, committed].into_iter().filter_map(|proposal| proposal?.request)
+    }
+}
+
 /// One atomic write.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub enum Write {

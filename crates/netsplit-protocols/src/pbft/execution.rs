@@ -72,10 +72,17 @@ impl Server {
 
     /// Executes the next sequence number if this server knows the request committed for it. Nothing more is
     /// needed after a restart, because the messages were sent before.
-    pub(super) fn execute_next(&mut self, ctx: &Context<'_>) -> Option<(Option<Request>, Option<Answer>)> {
+    pub(super) fn execute_next(
+        &mut self,
+        ctx: &mut Context<'_>,
+    ) -> Option<(Option<Request>, Option<Answer>)> {
         let next = ctx.disk().entry(self.state.last_executed().next()).committed?;
         let request = next.proposal.request;
+        let old = request.map(|request| (request.operation.key, self.state.value(request.operation.key)));
         let answer = self.state.execute(request.as_ref());
+        if let Some((key, old)) = old {
+            ctx.give_up(key, old, Some(self.state.value(key)));
+        }
         if ctx.config.is_checkpoint(self.state.last_executed()) {
             self.count_checkpoint(ctx.me, self.state.clone());
         }

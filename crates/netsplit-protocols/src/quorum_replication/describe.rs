@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use netsplit_sim::clock::LocalTime;
+use netsplit_sim::copies::StoredCopy;
 use netsplit_sim::describe::display::MessageLabel;
 use netsplit_sim::describe::state_facts::{ServerFacts, SideFacts, StateDetail};
 use netsplit_sim::describe::{
@@ -116,7 +117,10 @@ impl Describe for QuorumReplication {
     fn facts(config: &Config, _about: &About) -> Facts {
         let has_timestamps = config.reconciliation == Reconciliation::LastWriterWins;
         let has_deletes = config.is_cassandra() || has_timestamps;
-        about::facts().with_deletes(has_deletes).with_sequences(super::sequences::facts(config))
+        about::facts()
+            .with_precedence(Some(config.reconciliation.precedence()))
+            .with_deletes(has_deletes)
+            .with_sequences(super::sequences::facts(config))
     }
 
     fn side(config: &Config, _topology: Topology, side: &BTreeSet<NodeId>) -> SideView {
@@ -131,8 +135,8 @@ impl Describe for QuorumReplication {
         views::cluster::replicas(world)
     }
 
-    fn copies(world: &World<Self>, key: u32) -> Vec<Vec<i64>> {
-        views::cluster::copies(world, key)
+    fn copies(world: &World<Self>, server: NodeId, keys: &[u32]) -> Vec<StoredCopy> {
+        super::copies::copies(world, server, keys)
     }
 
     fn follow_order(world: &World<Self>, order: &GivenOrder, _: &[Note]) -> OrderState {

@@ -39,6 +39,7 @@ mod client;
 mod config;
 mod coordinate;
 mod coordination;
+mod copies;
 mod demand;
 mod describe;
 mod detector;

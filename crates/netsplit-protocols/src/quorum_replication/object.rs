@@ -1,6 +1,7 @@
 //! §4.4: the versions stored under a key, and how two replicas' versions are reconciled.
 
 use netsplit_sim::clock::LocalTime;
+use netsplit_sim::copies::Precedence;
 use netsplit_sim::describe::value_arg;
 use netsplit_sim::encode::Encode;
 use netsplit_sim::footprint::Footprint;
@@ -34,6 +35,13 @@ choices! {
 }
 
 impl Reconciliation {
+    pub(super) fn precedence(self) -> Precedence {
+        match self {
+            Self::Siblings => Precedence::Versions,
+            Self::LastWriterWins => Precedence::Timestamps,
+        }
+    }
+
     /// Merges two replicas' versions.
     pub fn join(self, own: &Object, other: &Object) -> Object {
         match self {

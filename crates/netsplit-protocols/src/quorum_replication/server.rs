@@ -133,6 +133,7 @@ impl Server {
 
     /// Applies a write to the stored data, on disk or in memory.
     pub(super) fn keep(&mut self, write: Write, ctx: &mut Context<'_>) {
+        self.report_given_up(&write, ctx);
         if let Write::Unhint(home, key) = write
             && let Some(hint) = self.kept(ctx).hints.get(&(home, key)).cloned()
         {

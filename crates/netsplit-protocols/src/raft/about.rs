@@ -1,5 +1,6 @@
 //! Raft's static metadata: names, shapes, timers and properties.
 
+use netsplit_sim::copies::Precedence;
 use netsplit_sim::describe::{About, Facts, LogKind};
 use netsplit_sim::history::Function;
 
@@ -44,6 +45,7 @@ pub(super) fn facts() -> Facts {
         .with_candidates([role::CANDIDATE, role::PRE_CANDIDATE])
         .with_requests([kind::CLIENT_REQUEST])
         .with_log(LogKind::Matching)
+        .with_precedence(Some(Precedence::Leader))
         .with_refusals(refusals())
         .with_evidence(super::evidence::EVIDENCE)
 }

@@ -55,7 +55,13 @@ impl Server {
             let index = self.state_machine.last_applied().next();
             // With `commit-last-index` a later conflict may have shortened the log below commit_index.
             let Some(&entry) = ctx.disk().log.entry(index) else { return };
+            // A leader applies every entry first, so the followers would only repeat its reports.
+            let write = entry.payload.operation().filter(|_| matches!(self.role, Role::Leader(_)));
+            let old = write.map(|write| (write.key, self.state_machine.value(write.key)));
             let applied = self.state_machine.apply(&entry.payload);
+            if let Some((key, old)) = old {
+                ctx.give_up(key, old, Some(self.state_machine.value(key)));
+            }
             ctx.note(match ctx.disk().log.configuration(index) {
                 Some(_) => Note::new(rules::APPLY_CONFIGURATION, [node(ctx.me), index.0]),
                 None => applied_note(node(ctx.me), index, &entry.payload, applied, self),

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_sim::copies::StoredCopy;
 use netsplit_sim::describe::display::MessageLabel;
 use netsplit_sim::describe::membership::Membership;
 use netsplit_sim::describe::state_facts::{ServerFacts, SideFacts};
@@ -126,6 +127,10 @@ impl Describe for Raft {
 
     fn order_text(subject: NodeId, order: OrderName) -> Option<String> {
         views::cluster::order_text(subject, order)
+    }
+
+    fn copies(world: &World<Self>, server: NodeId, _keys: &[u32]) -> Vec<StoredCopy> {
+        world.disk(server).log.copies()
     }
 
     fn questions(world: &World<Self>, run: &dyn Run, about: Subject) -> Vec<Question> {

@@ -31,6 +31,16 @@ pub enum Payload {
     Command(Command),
 }
 
+impl Payload {
+    /// The operation of its command, if it has one.
+    pub(super) fn operation(&self) -> Option<Operation> {
+        match self {
+            Self::Noop => None,
+            Self::Command(command) => Some(command.operation),
+        }
+    }
+}
+
 /// One entry of the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Footprint)]
 pub struct Entry {

@@ -6,6 +6,7 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
+use netsplit_sim::copies::StoredCopy;
 use netsplit_sim::encode::{Digest, Encode, Encoder};
 use netsplit_sim::footprint::Footprint;
 
@@ -184,6 +185,14 @@ impl Log {
 
     pub(super) fn snapshot(&self) -> Option<&Arc<Snapshot>> {
         self.snapshot.as_ref()
+    }
+
+    /// The values in its snapshot and in its entries.
+    pub(super) fn copies(&self) -> Vec<StoredCopy> {
+        let snapshot = self.snapshot.iter().flat_map(|snapshot| snapshot.state.values());
+        let entries =
+            (self.base().0 + 1..=self.last_index().0).filter_map(|index| self.entry(LogIndex(index)));
+        crate::kit::copies_in_log(snapshot, entries.filter_map(|entry| entry.payload.operation()))
     }
 
     /// The last index that the snapshot covers.

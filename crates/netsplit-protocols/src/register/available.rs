@@ -12,7 +12,6 @@ use netsplit_sim::time::SimDuration;
 
 use super::about::timer;
 use super::design::Rules;
-use super::disk::Write;
 use super::message::{Answer, Exchange, Message, Request, VersionInfo};
 use super::rules;
 use super::server::{Context, Server, answer_of, seen_in};
@@ -63,7 +62,7 @@ impl Server {
         let (state, seen) = updated(&own, request, ctx);
         ctx.note(take_note(request, &state, &own, ctx));
         if state != own {
-            ctx.persist(Write::Put(operation.key, state.clone()));
+            Self::replace(operation.key, &own, state.clone(), ctx);
         }
         if ctx.config.needs(&operation) > 1 {
             return self.store_at_more(request, state, seen, ctx);
@@ -94,7 +93,7 @@ impl Server {
         };
         ctx.note(join_note([ctx.me, from], key, [&own, told, &joined], late));
         if joined != own {
-            ctx.persist(Write::Put(key, joined));
+            Self::replace(key, &own, joined, ctx);
         }
     }
 

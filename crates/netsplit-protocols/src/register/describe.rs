@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use netsplit_sim::clock::LocalTime;
+use netsplit_sim::copies::StoredCopy;
 use netsplit_sim::describe::display::MessageLabel;
 use netsplit_sim::describe::state_facts::{ServerFacts, SideFacts};
 use netsplit_sim::describe::{
@@ -35,6 +36,7 @@ impl Describe for Register {
     fn facts(config: &Config, _about: &About) -> Facts {
         Facts::default()
             .with_replicas()
+            .with_precedence(config.kind.precedence())
             .with_leaders([role::PRIMARY])
             .with_candidates([role::COORDINATOR])
             .with_requests([kind::FORWARD, kind::CLIENT_REQUEST])
@@ -125,12 +127,13 @@ impl Describe for Register {
         kit::replicas(keys, |key| up().map(move |id| (id, world.disk(id).state(key, kind).numbers())))
     }
 
-    fn copies(world: &World<Self>, key: u32) -> Vec<Vec<i64>> {
-        world
-            .topology()
-            .servers()
-            .map(|id| world.disk(id).state(key, world.config().kind).numbers())
-            .collect()
+    fn copies(world: &World<Self>, server: NodeId, keys: &[u32]) -> Vec<StoredCopy> {
+        let mut copies = Vec::new();
+        for &key in keys {
+            let state = world.disk(server).state(key, world.config().kind);
+            copies.extend(kit::copies(key, &state.numbers(), state.rank()));
+        }
+        copies
     }
 
     fn questions(world: &World<Self>, run: &dyn Run, about: Subject) -> Vec<Question> {

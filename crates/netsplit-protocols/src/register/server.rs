@@ -19,6 +19,7 @@ use super::primary_backup::ReplicaRole;
 use super::rules;
 use super::state::{Reading, State};
 use super::types::{OpId, Place};
+use crate::kit;
 
 /// The context passed to a server's handlers.
 pub(super) type Context<'a> = ServerContext<'a, Register>;
@@ -129,8 +130,16 @@ impl Server {
     pub(super) fn put(key: u32, state: &State, ctx: &mut Context<'_>) {
         let own = ctx.disk().state(key, ctx.config.kind);
         if !own.covers(state) {
-            ctx.persist(Write::Put(key, own.join(state)));
+            Self::replace(key, &own, own.join(state), ctx);
         }
+    }
+
+    /// Stores a state in the place of the one that this replica has.
+    pub(super) fn replace(key: u32, own: &State, new: State, ctx: &mut Context<'_>) {
+        if ctx.config.kind.supports(Function::Write) {
+            kit::report_change(key, [&own.numbers(), &new.numbers()], ctx);
+        }
+        ctx.persist(Write::Put(key, new));
     }
 }
 

@@ -24,6 +24,7 @@ mod scene;
 mod sequences;
 mod server;
 mod shown;
+mod store;
 mod transitions;
 
 use std::borrow::Cow;

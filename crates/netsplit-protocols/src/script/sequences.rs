@@ -7,10 +7,9 @@ use netsplit_sim::describe::notation::Names;
 use netsplit_sim::describe::sequence_facts::{
     Clocks, FieldValue, OwnLine, ParameterKind, ScriptFacts, ScriptState, SequenceFacts, Trial,
 };
-use netsplit_sim::describe::shown_value;
-use netsplit_sim::describe::state_facts::{Bar, LaneMarks, OnlyValue, StateDetail};
+use netsplit_sim::describe::state_facts::{Bar, LaneMarks, StateDetail};
 use netsplit_sim::extension::sequence::Sequence;
-use netsplit_sim::history::{Operation, Value};
+use netsplit_sim::history::Operation;
 use netsplit_sim::id::MessageId;
 use netsplit_sim::random::{Draw, Purpose, Stream};
 
@@ -18,7 +17,7 @@ use super::about::{self, Declared, list, rules};
 use super::properties::explain;
 use super::server::said;
 use super::shown::ROLE;
-use super::{Config, Message, OF_CLIENTS, Scripted};
+use super::{Config, Message, OF_CLIENTS, Scripted, store};
 use crate::kit::prelude::*;
 
 /// A longer text is left out of a box or of the label of an arrow.
@@ -114,17 +113,10 @@ pub(super) struct State<'a> {
     pub(super) memory: Data,
 }
 
-impl State<'_> {
-    fn of_server(&self, id: NodeId) -> Data {
-        let disk = || self.world.disk(id).state(&self.world.config().script);
-        self.world.server(id).map_or_else(disk, |machine| Data::clone(&machine.state))
-    }
-}
-
 impl ScriptState for State<'_> {
     fn trial(&self, line: &OwnLine, me: NodeId, words: &[String]) -> Trial {
         let (script, topology) = (&self.world.config().script, self.world.topology());
-        let states = topology.servers().map(|id| self.of_server(id)).collect();
+        let states = topology.servers().map(|id| store::state_of(self.world, id)).collect();
         let turn = Turn {
             me,
             servers: topology.servers,
@@ -152,7 +144,7 @@ impl ScriptState for State<'_> {
     }
 
     fn field(&self, server: NodeId, name: &str) -> FieldValue {
-        let value = self.of_server(server).get(name).filter(|value| !value.value().is_unit());
+        let value = store::state_of(self.world, server).get(name).filter(|value| !value.value().is_unit());
         let items = value.map(|value| value.items().unwrap_or_else(|| vec![value])).unwrap_or_default();
         if items.iter().any(Data::is_large) {
             return FieldValue::Nested;
@@ -161,16 +153,7 @@ impl ScriptState for State<'_> {
     }
 
     fn writes(&self, server: NodeId) -> Option<Vec<Operation>> {
-        let [keys, values] = &self.world.config().script.show()?.writes[..] else { return None };
-        let state = self.of_server(server);
-        let [keys, values] =
-            [keys, values].map(|field| state.get(field).and_then(|list| list.items()).unwrap_or_default());
-        let write = |(key, value): (&Data, &Data)| {
-            let key = key.text()?;
-            let key = self.sequence.names.keys.iter().position(|name| *name == key)?;
-            Some(Operation::write(key as u32, value.value().as_int().ok()?))
-        };
-        Some(keys.iter().zip(&values).filter_map(write).collect())
+        store::logged_writes(self.world.config(), &store::state_of(self.world, server))
     }
 
     fn is_answer(&self, id: MessageId) -> bool {
@@ -277,7 +260,7 @@ pub(super) fn details(config: &Config, id: NodeId, state: &Data) -> Vec<StateDet
     let chosen = show.and_then(|show| show.fields.as_ref());
     let is_shown = |name: &&String| {
         *name != ROLE
-            && Some(*name) != store(config)
+            && Some(*name) != store::field(config)
             && chosen.is_none_or(|it| it.inside.contains(name) || it.beside.contains(name))
     };
     let detail = |name: &String| {
@@ -309,33 +292,4 @@ fn without_brackets(value: &Data) -> String {
         Some(last) => format!("… {last}"),
         None => whole,
     }
-}
-
-/// In a sequence, the field that maps keys to the clients' values.
-pub(super) fn store(config: &Config) -> Option<&String> {
-    config.sequence.as_ref().and(config.script.show()?.store.as_ref())
-}
-
-/// What a server has in that field, if the sequence has a single key.
-pub(super) fn only_value(config: &Config, state: &Data) -> Option<OnlyValue> {
-    let [key] = &config.sequence.as_ref()?.names.keys[..] else { return None };
-    let number = state.get(store(config)?)?.get(key)?.value().as_int().ok()?;
-    Some(OnlyValue { key: key.clone(), versions: vec![shown_value(Value::Number(number))] })
-}
-
-/// What the running servers have in that field.
-pub(super) fn replicas(world: &World<Scripted>) -> Replicas {
-    let Some((field, sequence)) = store(world.config()).zip(world.config().sequence.as_ref()) else {
-        return Replicas::new();
-    };
-    let running = world.topology().servers().filter_map(|id| Some((id, world.server(id)?.state.get(field))));
-    let stores = Vec::from_iter(running);
-    let mut replicas = Replicas::new();
-    for (key, name) in (0..).zip(&sequence.names.keys) {
-        let value = |store: &Option<Data>| store.as_ref()?.get(name)?.value().as_int().ok();
-        let mut held = BTreeMap::new();
-        held.extend(stores.iter().map(|(id, store)| (*id, Vec::from_iter(value(store)))));
-        replicas.extend(held.values().any(|values| !values.is_empty()).then_some((key, held)));
-    }
-    replicas
 }

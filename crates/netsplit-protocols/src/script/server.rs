@@ -132,6 +132,7 @@ impl Machine {
         refusal.into_iter().for_each(|reason| ctx.note(explain(&script, 0, reason)));
         let has_changed = state != *self.state;
         if has_changed {
+            super::store::report_overwritten([&self.state, &state], ctx);
             self.state = Rc::new(state);
         }
         match ended {

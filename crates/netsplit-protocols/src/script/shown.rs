@@ -18,7 +18,7 @@ use super::about::{CLIENT, rules};
 use super::properties::NO_MISTAKE;
 use super::role::ScriptRole;
 use super::transitions::ScriptTransitions;
-use super::{Config, Machine, Message, Scripted, annotations, labels, sequences};
+use super::{Config, Machine, Message, Scripted, annotations, labels, sequences, store};
 use crate::kit::prelude::*;
 
 /// The field that holds a server's role.
@@ -43,20 +43,19 @@ impl Describe for Scripted {
 
     fn facts(config: &Config, _about: &About) -> Facts {
         let facts = super::about::facts(config.script.names()).with_sequences(config.described.sequences);
-        if sequences::store(config).is_some() { facts.with_replicas() } else { facts }
+        if store::field(config).is_none() {
+            return facts;
+        }
+        let precedence = if facts.has_leaders() { Precedence::Leader } else { Precedence::Timestamps };
+        facts.with_replicas().with_precedence(Some(precedence))
     }
 
     fn replicas(world: &World<Self>) -> Replicas {
-        sequences::replicas(world)
+        store::replicas(world)
     }
 
-    fn copies(world: &World<Self>, key: u32) -> Vec<Vec<i64>> {
-        let has_restarted = || world.topology().servers().any(|id| world.incarnation(id) > 0);
-        match sequences::replicas(world).remove(&key) {
-            Some(held) => held.into_values().collect(),
-            // Without a restart, a write that no store has may be on its way there.
-            None => Vec::from_iter(has_restarted().then(Vec::new)),
-        }
+    fn copies(world: &World<Self>, server: NodeId, _keys: &[u32]) -> Vec<StoredCopy> {
+        store::copies(world, server)
     }
 
     fn message_content(config: &Config, message: &Message) -> Option<String> {
@@ -144,7 +143,7 @@ impl Describe for Scripted {
         let badge = labels::badge(view, role.is_some(), chosen.map(|fields| &fields.inside[..]));
         let round = view.fields.iter().find(|field| field.name == ROUND && chosen.is_none());
         let progress = round.map(|field| format!("{ROUND} {}", field.value)).filter(|text| *text != badge);
-        let only_value = up.and_then(|machine| sequences::only_value(config, &machine.state));
+        let only_value = up.and_then(|machine| store::only_value(config, &machine.state));
         // An arrow shows the field's server, which a sequence does not know by its number.
         let is_arrow =
             |name: &&String| config.sequence.is_some() && show.is_some_and(|it| it.arrows.contains(name));

@@ -1,31 +1,69 @@
-//! The rule for a lost write.
+//! What has become of a write. Nothing else decides whether one is lost.
 //!
-//! An acknowledged write is lost if the replicas of its key agree on another value, and no later or concurrent write
-//! explains that. It is not lost while a crashed server may still bring it back. A later write does not undo a loss.
+//! A write *lives on* while some server has it, or has a write that has overwritten it, directly or by way of others.
+//! To overwrite a write is to take its place on a server, so a later write does not undo a loss. `succession.rs` says
+//! which replacements count as that. A write that does not live on has met one of two ends:
+//!
+//! - It has *lost a conflict* if a write that was acknowledged without regard to it has replaced it afterwards. A store
+//!   that decides by timestamps does that by design.
+//! - Otherwise it is *lost*: its copies went with a disk, were discarded after a failover, or gave way to an older write.
+//!
+//! A copy on a crashed server counts, until a leader has gone on without that server. A copy in a message does not.
 
-use std::collections::BTreeMap;
-use std::error::Error;
+use std::collections::BTreeSet;
 
 use netsplit_checkers::history::Row;
-use netsplit_checkers::lost::WriteFate;
-use netsplit_sim::describe::{Panel, Replicas, Window};
-use netsplit_sim::history::{Function, OpRow, Outcome, Value};
-use netsplit_sim::intervention::Intervention;
-use netsplit_sim::run::{Run, Status};
+use netsplit_checkers::measures::Stale;
+use netsplit_sim::history::OpRow;
+use netsplit_sim::run::Run;
+use netsplit_sim::time::SimTime;
 
 use super::Coverage;
-use super::last_writes::LastWrites;
+use super::holdings::{Holding, Holdings};
+use super::succession::{GaveWay, Succession};
 use crate::registry::judge;
 
-/// The acknowledged writes that no running replica has, although no later write has replaced them.
+/// What has become of a write.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum WriteFate {
+    /// A running server has it.
+    Held,
+    /// It lives on in this write, which a running server has.
+    Overwritten(Row),
+    /// It lives on only on the disk of a crashed server.
+    Stranded,
+    /// It has lost a conflict with this write, or the write that overwrote it has.
+    LostConflict(Row),
+    /// It is lost, or the write that overwrote it is.
+    Lost(Loss),
+}
+
+/// What is left where a write is lost.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Loss {
+    /// A copy on a crashed server, without which a leader has gone on.
+    Abandoned,
+    /// This write, which has replaced it without building on it.
+    ReplacedBy(Row),
+    /// Nothing that has to do with it.
+    Vanished,
+}
+
+impl WriteFate {
+    /// Whether the write is lost or has lost a conflict.
+    pub const fn is_gone(self) -> bool {
+        matches!(self, Self::Lost(_) | Self::LostConflict(_))
+    }
+}
+
+/// The acknowledged writes that do not live on at a running server. Of several that have overwritten each other in turn,
+/// it has only the last, since the clients had given up the others.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Writes {
-    /// Those that are lost, or have lost to a concurrent write, by their rows in the history.
-    pub gone: Vec<(Row, WriteFate)>,
-    /// The rows of those that a crashed server may still bring back.
-    pub stranded: Vec<Row>,
-    /// Why a write that is not `gone` may be lost all the same.
-    pub doubt: Option<Doubt>,
+    /// Those writes, by their rows in the history and in that order.
+    pub missing: Vec<(Row, WriteFate)>,
+    /// Whether the run has evicted operations, so that nothing is known.
+    is_unknown: bool,
 }
 
 /// Why it is open whether a write is lost.
@@ -33,118 +71,101 @@ pub struct Writes {
 pub enum Doubt {
     /// The run has evicted operations.
     HistoryTooLong,
-    /// What the crashed servers have cannot be found out.
-    CannotRestart,
     /// A write is only on the disk of a crashed server.
     Stranded,
 }
 
 impl Writes {
-    /// Those at the cursor. A protocol that does not show its replicas has none, but its logs may raise a doubt.
+    /// Those at the cursor. There are none if the protocol's copies cannot be followed.
     pub fn of(run: &dyn Run) -> Self {
-        let replicas = judge::with_vanished_keys(run, run.replicas());
-        Self::among(run, usize::MAX, &replicas)
-    }
-
-    /// The same among the first `count` operations, for a caller that has the
-    /// [replicas](judge::with_vanished_keys) already.
-    pub fn among(run: &dyn Run, count: usize, replicas: &Replicas) -> Self {
+        let Some(precedence) = run.facts().precedence() else { return Self::default() };
         let Coverage { rows, is_partial, .. } = Coverage::of(run);
-        if replicas.is_empty() {
-            return Self {
-                doubt: is_only_in_crashed_logs(run, rows).then_some(Doubt::Stranded),
-                ..Self::default()
-            };
-        }
         if is_partial {
-            return Self { doubt: Some(Doubt::HistoryTooLong), ..Self::default() };
+            return Self { missing: Vec::new(), is_unknown: true };
         }
-        let rows = &rows[..rows.len().min(count)];
-        let gone = LastWrites::of(rows, run.step(), replicas).gone().collect();
-        let mut writes = Self { gone, ..Self::default() };
-        if writes.lost().next().is_some() && awaits_restart(run) {
-            writes.set_stranded_aside(rows, replicas, stored(run).ok().as_ref());
-        }
-        writes
+        let succession = Succession::of(run, rows, precedence);
+        let is_acknowledged = |row: Row| succession.acknowledgement(row).is_some();
+        let is_last = |&write: &Row| {
+            let takes_over = |heir: Row| heir > write && is_acknowledged(heir);
+            // Nearly every write ends here, which is much cheaper than what follows.
+            !succession.successors(write).any(|(heir, how)| how == GaveWay::Overwritten && takes_over(heir))
+                && (succession.winner_over(write).is_some()
+                    || !succession.heirs(write, &takes_over).into_iter().any(takes_over))
+        };
+        let acknowledged =
+            (0..rows.len()).filter(|row| rows[*row].operation.overwrites() && is_acknowledged(*row));
+        let mut missing = assess(run, rows, &succession, &Vec::from_iter(acknowledged.filter(is_last)));
+        missing.retain(|(_, fate)| fate.is_gone() || *fate == WriteFate::Stranded);
+        Self { missing, is_unknown: false }
     }
 
     /// The lost ones.
     pub fn lost(&self) -> impl Iterator<Item = (Row, WriteFate)> {
-        self.gone.iter().copied().filter(|(_, fate)| fate.is_loss())
+        self.missing.iter().copied().filter(|(_, fate)| matches!(fate, WriteFate::Lost(_)))
+    }
+
+    /// Those that are lost or have lost a conflict.
+    pub fn gone(&self) -> impl Iterator<Item = (Row, WriteFate)> {
+        self.missing.iter().copied().filter(|(_, fate)| fate.is_gone())
+    }
+
+    /// Why a write that is not [lost](Self::lost) may be so all the same.
+    pub fn doubt(&self) -> Option<Doubt> {
+        let is_stranded = self.missing.iter().any(|(_, fate)| *fate == WriteFate::Stranded);
+        self.is_unknown.then_some(Doubt::HistoryTooLong).or(is_stranded.then_some(Doubt::Stranded))
     }
 
     /// Whether one is lost unless a crashed server returns.
     pub fn is_any_missing(&self) -> bool {
-        self.doubt == Some(Doubt::Stranded) || self.lost().next().is_some()
-    }
-
-    /// Without knowledge of what is `returning`, any write may. So may one whose key no running replica has, since a
-    /// hint could hold it.
-    fn set_stranded_aside(&mut self, rows: &[OpRow], running: &Replicas, returning: Option<&Replicas>) {
-        let may_return = |(row, fate): &mut (Row, WriteFate)| {
-            let write = rows[*row].operation;
-            let has_it = |replicas: &Replicas| {
-                let mut held = replicas.get(&write.key).into_iter().flat_map(BTreeMap::values).flatten();
-                held.any(|number| Value::Number(*number) == write.value)
-            };
-            let has_vanished = running.get(&write.key).is_none_or(|held| held.values().all(Vec::is_empty));
-            matches!(fate, WriteFate::Lost { .. }) && (has_vanished || returning.is_none_or(has_it))
-        };
-        self.stranded = self.gone.extract_if(.., may_return).map(|(row, _)| row).collect();
-        let doubt = if returning.is_some() { Doubt::Stranded } else { Doubt::CannotRestart };
-        self.doubt = (!self.stranded.is_empty()).then_some(doubt);
+        self.doubt() == Some(Doubt::Stranded) || self.lost().next().is_some()
     }
 }
 
-/// Whether values may return with crashed servers. After a failover none do, since the new leader's values prevail.
-fn awaits_restart(run: &dyn Run) -> bool {
-    let is_crashed = |id| run.status(id) == Status::Crashed;
-    let has_taken_over = |id| {
-        let role = run.roles(id).last().filter(|_| !is_crashed(id));
-        role.is_some_and(|(_, role)| run.facts().is_leader(*role))
+/// What has become of the writes that `is_meant` chooses, whether or not they were acknowledged. There are none if the
+/// protocol's copies cannot be followed, or if the run has evicted operations.
+pub fn fates(run: &dyn Run, is_meant: &dyn Fn(&OpRow) -> bool) -> Vec<(Row, WriteFate)> {
+    let Coverage { rows, is_partial, .. } = Coverage::of(run);
+    let Some(precedence) = run.facts().precedence().filter(|_| !is_partial) else { return Vec::new() };
+    let writes = (0..rows.len()).filter(|row| rows[*row].operation.overwrites() && is_meant(&rows[*row]));
+    assess(run, rows, &Succession::of(run, rows, precedence), &Vec::from_iter(writes))
+}
+
+/// Whether a write is lost for good. Where copies cannot be followed, as in most scripts, the only proof is a stale read
+/// that began after the system should have `recovered`.
+pub fn is_any_lost(run: &dyn Run, recovered: SimTime) -> bool {
+    if run.facts().precedence().is_some() {
+        return Writes::of(run).lost().next().is_some();
+    }
+    let reads = judge::history(run, run.step()).map(|history| Stale::reads(&history)).unwrap_or_default();
+    reads.iter().any(|stale| stale.versions > 0 && run.history()[stale.read].invoked.time >= recovered)
+}
+
+fn assess(
+    run: &dyn Run,
+    rows: &[OpRow],
+    succession: &Succession<'_>,
+    writes: &[Row],
+) -> Vec<(Row, WriteFate)> {
+    let heirs_of = |write: &Row| succession.heirs(*write, &|heir| succession.winner_over(heir).is_some());
+    let heirs = Vec::from_iter(writes.iter().map(heirs_of));
+    let holdings = Holdings::of(run, &mut heirs.iter().flatten().map(|heir| rows[*heir].operation));
+    let fate = |write: Row, heirs: &BTreeSet<Row>| {
+        let holding = |row: Row| holdings.get(&rows[row].operation);
+        let best =
+            heirs.iter().map(|heir| (holding(*heir), *heir)).max().unwrap_or((Holding::Nowhere, write));
+        let winner = heirs.iter().find_map(|heir| succession.winner_over(*heir));
+        let destroyer = || succession.successors(write).find(|(_, how)| *how == GaveWay::Destroyed);
+        match (best, winner) {
+            _ if holding(write) == Holding::Running => WriteFate::Held,
+            ((Holding::Running, heir), _) => WriteFate::Overwritten(heir),
+            // A server that returns could only lose the same conflict again.
+            (_, Some(winner)) => WriteFate::LostConflict(winner),
+            ((Holding::Down, _), None) => WriteFate::Stranded,
+            ((Holding::Abandoned, _), None) => WriteFate::Lost(Loss::Abandoned),
+            ((Holding::Nowhere, _), None) => {
+                WriteFate::Lost(destroyer().map_or(Loss::Vanished, |(other, _)| Loss::ReplacedBy(other)))
+            }
+        }
     };
-    let servers = || run.topology().servers();
-    servers().any(is_crashed) && !servers().any(has_taken_over)
-}
-
-/// Whether the running servers' logs have fewer writes than were acknowledged, and a crashed server's has enough. A
-/// write that an unacknowledged one hides goes unnoticed.
-fn is_only_in_crashed_logs(run: &dyn Run, rows: &[OpRow]) -> bool {
-    if !awaits_restart(run) || run.facts().shows_replicas() {
-        return false;
-    }
-    let is_acknowledged = |row: &&OpRow| {
-        row.operation.function == Function::Write
-            && matches!(row.returned_by(run.step()), Some((_, Outcome::Ok(_))))
-    };
-    let acknowledged = rows.iter().filter(is_acknowledged).count() as u64;
-    most_logged_writes(run) < acknowledged
-        && restarted(run).is_ok_and(|run| most_logged_writes(&*run) >= acknowledged)
-}
-
-/// The most writes that a running server has in its log.
-fn most_logged_writes(run: &dyn Run) -> u64 {
-    let logged_writes = |id| {
-        let view = run.node_in(id, Window::ALL);
-        let last =
-            view.panels.iter().find_map(|it| if let Panel::Log(log) = it { Some(log.last) } else { None })?;
-        Some(last.saturating_sub(run.state_facts().server(id, &view).entries.len() as u64))
-    };
-    let running = run.topology().servers().filter(|id| run.status(*id) != Status::Crashed);
-    running.filter_map(logged_writes).max().unwrap_or(0)
-}
-
-/// The replicas' values. One that is down has those that it would restart with.
-pub fn stored(run: &dyn Run) -> Result<Replicas, Box<dyn Error + Send + Sync>> {
-    restarted(run).map(|run| run.replicas())
-}
-
-/// A copy of the run in which every crashed server has just restarted.
-fn restarted(run: &dyn Run) -> Result<Box<dyn Run>, Box<dyn Error + Send + Sync>> {
-    let mut fork = run.fork();
-    for server in run.topology().servers().filter(|id| run.status(*id) == Status::Crashed) {
-        fork.intervene(Intervention::Restart(server))?;
-        fork.seek(fork.now())?;
-    }
-    Ok(fork)
+    writes.iter().zip(&heirs).map(|(write, heirs)| (*write, fate(*write, heirs))).collect()
 }

@@ -68,6 +68,8 @@ pub enum Failure {
     Stale(Request),
     /// This write is lost.
     Lost(Request),
+    /// This write has lost a conflict.
+    Conflict(Request),
     /// This request is refused, or has no answer.
     Unserved(Request),
     /// This request is not served within this time.
@@ -82,6 +84,7 @@ impl Failure {
             Self::Inconsistent(_, it)
             | Self::Stale(it)
             | Self::Lost(it)
+            | Self::Conflict(it)
             | Self::Unserved(it)
             | Self::Late(it, _) => Some(*it),
         }
@@ -91,7 +94,7 @@ impl Failure {
     pub(super) fn event(&self, run: &dyn Run) -> Option<Moment> {
         match self {
             Self::Property(name) => violation(run, name),
-            Self::Lost(_) => None,
+            Self::Lost(_) | Self::Conflict(_) => None,
             _ => Some(self.request()?.find(run)?.returned_by(run.step())?.0),
         }
     }
@@ -110,6 +113,7 @@ impl Failure {
             Self::Property(name) => violation(run, name).is_some(),
             Self::Stale(_) => row.is_some_and(|row| missed_write(run, row).is_some()),
             Self::Lost(_) => Writes::of(run).lost().any(|(lost, _)| is_it(lost)),
+            Self::Conflict(_) => Writes::of(run).gone().any(|(gone, _)| is_it(gone)),
             Self::Unserved(_) => row.is_some_and(|row| served_after(run, row).is_none()),
             Self::Late(_, limit) => {
                 row.is_some_and(|row| served_after(run, row).is_none_or(|took| took > *limit))

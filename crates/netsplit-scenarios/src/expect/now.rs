@@ -174,15 +174,13 @@ fn missing_replicas(run: &dyn Run, equal: bool) -> Option<String> {
 
 /// Checks the number of acknowledged writes that were lost. If there are too few, says why there may be more.
 fn missing_losses(run: &dyn Run, at_least: u32) -> Option<String> {
-    let replicas = judge::with_vanished_keys(run, run.replicas());
-    let writes = Writes::among(run, usize::MAX, &replicas);
+    let writes = Writes::of(run);
     let lost = writes.lost().count() as u64;
-    let why = match writes.doubt {
+    let why = match writes.doubt() {
         _ if lost >= u64::from(at_least.max(1)) => return None,
-        _ if replicas.is_empty() => "no replica that shows a value",
-        _ if !judge::differing(&replicas).is_empty() => "replicas that disagree, so there is no final value",
+        _ if run.facts().precedence().is_none() => "no replica that shows a value",
         Some(Doubt::HistoryTooLong) => "a history whose start was discarded",
-        Some(Doubt::CannotRestart | Doubt::Stranded) => "a write that a crashed server may still bring back",
+        Some(Doubt::Stranded) => "a write that a crashed server may still bring back",
         None => return (at_least > 0).then(|| lost.to_string()),
     };
     Some(why.to_owned())

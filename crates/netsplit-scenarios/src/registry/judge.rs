@@ -4,15 +4,13 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use netsplit_checkers::history::{History, Key, Operation, Outcome, Process, Request, Time, Value};
-use netsplit_checkers::lost::Finals;
 use netsplit_checkers::model::Model;
 use netsplit_checkers::session::{Session, Sessions};
 use netsplit_checkers::verdict::Consistency;
 use netsplit_sim::describe::Replicas;
 use netsplit_sim::history::{self, Function, Moment, OpRow};
 use netsplit_sim::id::{NodeId, ProcessId, Step};
-use netsplit_sim::intervention::Intervention;
-use netsplit_sim::run::{Run, Status};
+use netsplit_sim::run::Run;
 
 use crate::document::Scenario;
 use crate::registry;
@@ -111,47 +109,6 @@ pub fn differing(replicas: &Replicas) -> Vec<u32> {
         values.next().is_some_and(|first| values.any(|other| other != first))
     };
     replicas.iter().filter(|(_, held)| differs(held)).map(|(key, _)| *key).collect()
-}
-
-/// The replicas, with an empty entry for each key that has left all running ones. Without a crash or a leader, a write
-/// that no replica has is on its way, as in a hint.
-pub fn with_vanished_keys(run: &dyn Run, mut replicas: Replicas) -> Replicas {
-    let servers = || run.topology().servers().filter(|id| run.status(*id) != Status::Crashed);
-    let last_crash =
-        run.fault_schedule()[..run.applied()].iter().rfind(|it| matches!(it.what, Intervention::Crash(..)));
-    // Between the lines of a sequence, a leader has applied all that it has acknowledged.
-    let leads = |id| run.roles(id).last().is_some_and(|(_, role)| run.facts().is_leader(*role));
-    let until = if run.names().is_some() && servers().any(leads) {
-        Some(run.now())
-    } else {
-        last_crash.map(|it| it.at)
-    };
-    if let Some(until) = until.filter(|_| run.facts().shows_replicas()) {
-        for row in run.history().iter().take_while(|row| row.invoked.time <= until) {
-            if matches!(row.operation.function, Function::Write | Function::Cas)
-                && matches!(row.returned_by(run.step()), Some((_, history::Outcome::Ok(_))))
-            {
-                let held = replicas.entry(row.operation.key).or_default();
-                if held.is_empty() {
-                    held.extend(servers().map(|id| (id, Vec::new())));
-                }
-            }
-        }
-    }
-    replicas
-}
-
-/// The values that the replicas hold. A replica without one has what a delete leaves.
-pub fn finals(replicas: &Replicas) -> Finals {
-    let mut finals = Finals(BTreeMap::new());
-    for (key, held) in replicas {
-        let values = finals.0.entry(Key(*key)).or_default();
-        for numbers in held.values() {
-            values.extend(numbers.iter().copied().map(Value::Number));
-            values.extend(numbers.is_empty().then_some(Value::Absent));
-        }
-    }
-    finals
 }
 
 /// One operation of a [`history()`], as known after step `by`.

@@ -6,7 +6,8 @@ use std::collections::BTreeSet;
 
 use crate::clock::LocalTime;
 use crate::conditions::regions::Regions;
-use crate::history::Outcome;
+use crate::copies::GivenUp;
+use crate::history::{Outcome, Value};
 use crate::id::{NodeId, ProcessId, TimerName, Topology};
 use crate::note::Note;
 use crate::protocol::{Disk, Protocol};
@@ -24,6 +25,8 @@ pub struct Effects<P: Protocol> {
     pub writes: Vec<<P::Disk as Disk>::Write>,
     /// Notes on what happened.
     pub notes: Vec<Note>,
+    /// The values that the server has given up.
+    pub given_up: Vec<GivenUp>,
     /// The outcome of the client's operation.
     pub outcome: Option<Outcome>,
 }
@@ -41,7 +44,14 @@ pub struct Send<M> {
 
 impl<P: Protocol> Default for Effects<P> {
     fn default() -> Self {
-        Self { sends: Vec::new(), timers: Vec::new(), writes: Vec::new(), notes: Vec::new(), outcome: None }
+        Self {
+            sends: Vec::new(),
+            timers: Vec::new(),
+            writes: Vec::new(),
+            notes: Vec::new(),
+            given_up: Vec::new(),
+            outcome: None,
+        }
     }
 }
 
@@ -210,6 +220,14 @@ impl<P: Protocol> ServerContext<'_, P> {
     pub fn persist(&mut self, write: <P::Disk as Disk>::Write) {
         self.disk.live.apply(&write);
         self.effects.writes.push(write);
+    }
+
+    /// Reports that this server has [given up](GivenUp) a value for another, or has left it to other servers. A write
+    /// that vanishes without such a report is lost. The report changes neither the run nor its digest.
+    pub fn give_up(&mut self, key: u32, old: Value, new: Option<Value>) {
+        if new != Some(old) {
+            self.effects.given_up.push(GivenUp { key, old, new });
+        }
     }
 
     /// Sends a message once every write issued so far is durable. A crash before that sends nothing.

@@ -2,6 +2,7 @@
 
 use super::evidence::Evidence;
 use super::sequence_facts::SequenceFacts;
+use crate::copies::Precedence;
 
 /// What the entries of a protocol's [`About`](super::About) mean. That description is for display, so changing a
 /// colour, a letter or a sentence there changes no run and no verdict.
@@ -27,6 +28,7 @@ pub struct Facts {
     has_deletes: bool,
     has_phases: bool,
     shows_replicas: bool,
+    precedence: Option<Precedence>,
     is_leaderless: bool,
     log: Option<LogKind>,
     sequences: SequenceFacts,
@@ -115,6 +117,13 @@ impl Facts {
         Self { shows_replicas: true, ..self }
     }
 
+    /// Says how the store decides between writes, if its writes are to be checked for losses. It must then list its
+    /// [copies](super::Describe::copies), and report each value that a server [gives up](crate::context::Context::give_up).
+    #[must_use]
+    pub fn with_precedence(self, precedence: Option<Precedence>) -> Self {
+        Self { precedence, ..self }
+    }
+
     /// Says that the leading roles only coordinate single requests.
     #[must_use]
     pub fn leaderless(self) -> Self {
@@ -167,6 +176,11 @@ impl Facts {
     /// Whether a key that the replicas do not list is on no running server.
     pub fn shows_replicas(&self) -> bool {
         self.shows_replicas
+    }
+
+    /// How the store decides between writes; `None` if its copies cannot be followed.
+    pub fn precedence(&self) -> Option<Precedence> {
+        self.precedence
     }
 
     /// Whether any role asks for votes.

@@ -28,6 +28,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use self::state_facts::{ServerFacts, SideFacts};
 use crate::bounded::one_of;
+use crate::copies::StoredCopy;
 use crate::history::Function;
 use crate::id::{MessageId, NodeId, OrderName, Topology};
 use crate::note::Note;
@@ -492,9 +493,8 @@ pub trait Describe: Protocol {
     fn replicas(_world: &World<Self>) -> Replicas {
         Replicas::new()
     }
-    /// The numbers in each copy of one key: those of the [replicas](Self::replicas), and any that other servers keep,
-    /// such as hints. The kernel asks at every write, to notice the loss of an earlier one.
-    fn copies(_world: &World<Self>, _key: u32) -> Vec<Vec<i64>> {
+    /// The copies that a server has of these keys, also while it is down. A log may list those of other keys too.
+    fn copies(_world: &World<Self>, _server: NodeId, _keys: &[u32]) -> Vec<StoredCopy> {
         Vec::new()
     }
     /// How the protocol asks to be displayed, if not in the usual way.

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use super::Execution;
+use crate::copies::{Replacement, StoredCopy};
 use crate::describe::display::{Annotations, MessageLabel, Plot, Presentation};
 use crate::describe::membership::Membership;
 use crate::describe::sequence_facts::ScriptState;
@@ -68,6 +69,14 @@ impl<P: Describe, O: Properties<P>> StateFactsRun for Execution<P, O> {
 
     fn side(&self, members: &BTreeSet<NodeId>) -> SideFacts {
         P::side_facts(self.world(), members)
+    }
+
+    fn copies(&self, server: NodeId, keys: &[u32]) -> Vec<StoredCopy> {
+        P::copies(self.world(), server, keys)
+    }
+
+    fn replacements(&self) -> &[Replacement] {
+        self.timeline.log.replacements_until(self.timeline.here.step())
     }
 
     fn last_entry_in(&self, id: MessageId) -> Option<u64> {

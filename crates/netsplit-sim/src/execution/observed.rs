@@ -2,11 +2,11 @@
 
 use std::any::Any;
 
+use crate::copies::StoredCopy;
 use crate::describe::graph::Usage;
 use crate::describe::{Describe, Violation};
 use crate::event::StepReport;
 use crate::footprint::Footprint;
-use crate::history::Value;
 use crate::id::NodeId;
 use crate::intervention::Scheduled;
 use crate::note::Note;
@@ -39,8 +39,8 @@ pub(super) trait AnyWorld: Any {
     ) -> Option<u16>;
     fn follow_order(&self, order: &GivenOrder, notes: &[Note]) -> OrderState;
     fn usage(&self, now: SimTime) -> Vec<Usage>;
-    /// The value that all replicas hold for a key. `None` while a server is down, because its disk may have another.
-    fn agreed_value(&self, key: u32) -> Option<Value>;
+    /// The copies that all servers have of a key.
+    fn copies(&self, key: u32) -> Vec<StoredCopy>;
     /// Boots the same servers and clients again, under other initial conditions.
     fn reboot(&self, initial: &[Scheduled], report: &mut StepReport) -> Box<dyn AnyWorld>;
     /// Deduplicates equal data across disks.
@@ -107,18 +107,12 @@ impl<P: Describe, O: Properties<P>> AnyWorld for Observed<P, O> {
         P::map().map(|map| (map.usage)(&self.world, now)).unwrap_or_default()
     }
 
-    fn agreed_value(&self, key: u32) -> Option<Value> {
-        let mut copies = P::copies(&self.world, key);
-        let last = copies.pop()?;
-        let is_anyone_down = self.world.topology().servers().any(|id| self.world.server(id).is_none());
-        if is_anyone_down || copies.iter().any(|copy| *copy != last) {
-            return None;
+    fn copies(&self, key: u32) -> Vec<StoredCopy> {
+        let mut copies = Vec::new();
+        for server in self.world.topology().servers() {
+            copies.append(&mut P::copies(&self.world, server, &[key]));
         }
-        match last[..] {
-            [] => Some(Value::Absent),
-            [number] => Some(Value::Number(number)),
-            _ => None,
-        }
+        copies
     }
 
     fn share(&mut self) {

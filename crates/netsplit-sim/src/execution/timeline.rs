@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::describe::{About, Facts, Violation};
-use crate::event::{Event, EventKind, HistoryChange, StepReport};
+use crate::event::{Event, EventKind, StepReport};
 use crate::history::Moment;
 use crate::id::{NodeId, Step};
 use crate::intervention::{Intervention, Scheduled};
@@ -196,20 +196,14 @@ impl Timeline {
         if is_news && let Some((id, role)) = touched.zip(role) {
             self.log.record_role(id, role);
         }
-        if is_news && self.facts.shows_replicas() {
-            self.record_replaced_values();
+        let concerns_writes = !self.report.history.is_empty() || !self.report.given_up.is_empty();
+        if is_news
+            && concerns_writes
+            && let Some(precedence) = self.facts.precedence()
+        {
+            self.log.record_replacements(&self.report, precedence, &|key| self.here.world.copies(key));
         }
         if step == self.keyframe_due { self.at_keyframe() } else { Ok(()) }
-    }
-
-    fn record_replaced_values(&mut self) {
-        for change in &self.report.history {
-            if let HistoryChange::Invoked { row, operation, .. } = change
-                && operation.overwrites()
-            {
-                self.log.record_replaced(*row, self.here.world.agreed_value(operation.key));
-            }
-        }
     }
 
     fn step_world(&mut self) -> Result<Option<NodeId>, Stopped> {

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use crate::copies::{Replacement, StoredCopy};
 use crate::describe::NodeView;
 use crate::describe::display::{Annotations, MessageLabel, Plot, Presentation};
 use crate::describe::membership::Membership;
@@ -47,6 +48,10 @@ pub trait StateFactsRun {
     fn server(&self, server: NodeId, view: &NodeView) -> ServerFacts;
     /// What these servers can do among themselves.
     fn side(&self, members: &BTreeSet<NodeId>) -> SideFacts;
+    /// See [`Describe::copies`](crate::describe::Describe::copies).
+    fn copies(&self, server: NodeId, keys: &[u32]) -> Vec<StoredCopy>;
+    /// The writes that have taken the place of others, up to the cursor. They end where the history begins to evict.
+    fn replacements(&self) -> &[Replacement];
     /// The index of the last log entry that an in-flight message carries, if it carries any.
     fn last_entry_in(&self, id: MessageId) -> Option<u64>;
     /// Whether an in-flight message is one that a Byzantine sender has made up or altered.

@@ -47,6 +47,9 @@ impl Kernel {
         } else {
             report.notes.append(&mut self.output.notes);
         }
+        if !self.output.given_up.is_empty() {
+            report.given_up.append(&mut self.output.given_up);
+        }
         if let Some(outcome) = self.output.outcome.take() {
             self.end_operation(id, outcome, report);
         }

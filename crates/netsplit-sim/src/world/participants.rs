@@ -2,6 +2,7 @@
 
 use crate::clock::LocalTime;
 use crate::context::{DrawCounts, Send};
+use crate::copies::GivenUp;
 use crate::encode::Encoder;
 use crate::history::{Operation, Outcome};
 use crate::id::{NodeId, OrderName, ProcessId, TimerName, Topology};
@@ -74,5 +75,6 @@ pub(super) struct Output {
     /// The number of writes issued. The writes themselves stay with the disk.
     pub(super) writes: u64,
     pub(super) notes: Vec<Note>,
+    pub(super) given_up: Vec<GivenUp>,
     pub(super) outcome: Option<Outcome>,
 }

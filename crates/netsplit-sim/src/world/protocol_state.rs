@@ -147,6 +147,9 @@ impl<P: Protocol> Participants for ProtocolState<P> {
             call.output.writes = self.effects.writes.len() as u64;
             unsynced.extend(self.effects.writes.drain(..));
         }
+        if !self.effects.given_up.is_empty() {
+            mem::swap(&mut call.output.given_up, &mut self.effects.given_up);
+        }
         self.hand_over(call.output);
     }
 

@@ -1,12 +1,11 @@
-//! Requests that contradict each other: a stale read, any other inconsistency, and a lost write.
+//! Requests that contradict each other: a stale read, or any other inconsistency.
 
 use std::collections::BTreeMap;
 
-use netsplit_checkers::lost::WriteFate;
 use netsplit_checkers::search::Budget;
 use netsplit_checkers::verdict::{Consistency, Reason};
 use netsplit_checkers::words;
-use netsplit_scenarios::assessment::{ClientHistory, Coverage, ValueCopy, Writes, missed_write};
+use netsplit_scenarios::assessment::{ClientHistory, Coverage, ValueCopy, missed_write};
 use netsplit_scenarios::causes::{Failure, Request};
 use netsplit_scenarios::pausing::pause;
 use netsplit_sim::describe::Violation;
@@ -30,9 +29,8 @@ use crate::stage::stale_reads::latest_by_hand;
 const BUDGET: Budget = Budget(Budget::USUAL.0.saturating_add(1_000_000));
 /// The steps of the checker between two pauses.
 const CHECKED_AT_ONCE: u64 = 500;
-/// The most requests of a witness that are drawn, and the most copies whose end is.
+/// The most requests of a witness that are drawn.
 const MOST_REQUESTS: usize = 4;
-const MOST_COPIES: usize = 2;
 /// The latest stale read is among so many requests.
 const SEARCHED: usize = 500;
 
@@ -174,7 +172,7 @@ impl Case {
     }
 
     /// Why each of these servers had not stored a write by its step.
-    fn never_stored(
+    pub(super) fn never_stored(
         &self,
         write: &OpRow,
         servers: &BTreeMap<NodeId, Step>,
@@ -307,64 +305,6 @@ impl Case {
         }
         let mut conclusion = Scene { wrong: Some(stuck.invoked.step), at: end, ..self.in_brief(stuck) };
         conclusion.sentences.extend(reasons);
-        outline.scenes.push(conclusion);
-        Ok(outline)
-    }
-
-    pub(super) async fn lost_write(&mut self) -> Result<Outline, Unexplained> {
-        let rows = Coverage::of(&*self.run).rows;
-        let gone = Writes::of(&*self.run).gone;
-        let Some((row, fate)) =
-            gone.iter().find(|(_, fate)| matches!(fate, WriteFate::Lost { .. })).or(gone.first())
-        else {
-            // Where the replicas are not shown, a read is the proof.
-            let read = self.latest_stale_read().cloned().ok_or(Unexplained::Nothing)?;
-            return self.request(&read).await;
-        };
-        let write = rows[*row].clone();
-        let winner = match *fate {
-            WriteFate::Lost { stands: Some(other) } | WriteFate::LostATie { to: other } => {
-                Some(rows[other].clone())
-            }
-            _ => None,
-        };
-        if fate.is_loss() {
-            self.is_about(&write, Failure::Lost);
-        }
-        self.record_around(&[&write], self.end).await?;
-        let (value, copies) = (self.value(&write), self.copies(&write).await?);
-        let mut outline = Outline { key: Some(write.operation.key), ..Outline::default() };
-        outline.title = say!("Why {value} was lost", value);
-        outline.scenes.push(self.in_brief(&write));
-        let mut ends = Vec::from_iter(
-            copies.iter().filter_map(|copy| Some((copy.destroyed?, copy.server, copy.stored))),
-        );
-        ends.sort_unstable();
-        let written = outline.scenes[0].at;
-        let last = ends.last().map_or(written, |(step, ..)| written.max(*step));
-        let lacking = self.run.topology().servers().filter(|server| match copies.is_empty() {
-            true => self.servers_in(&outline.scenes).contains(server),
-            false => copies.iter().all(|copy| copy.server != *server),
-        });
-        let lacking = BTreeMap::from_iter(lacking.map(|server| (server, last)));
-        for mut scene in self.never_stored(&write, &lacking, &copies).into_iter().take(1) {
-            scene.at = scene.at.max(written);
-            outline.scenes.push(scene);
-        }
-        let drawn = &ends[ends.len().saturating_sub(MOST_COPIES)..];
-        for &(step, server, stored) in drawn {
-            let mut scene = self.destruction(server, step, &value);
-            // The server is seen to have the value before it loses it.
-            scene.steps.insert(stored);
-            scene.messages.extend(self.tape.event(stored).handles);
-            outline.scenes.push(scene);
-        }
-        outline.is_partial = outline.scenes.len() == 1 || drawn.len() < ends.len();
-        let mut conclusion = Scene::at(last);
-        conclusion.say(say!("{value} was acknowledged, but no server has it now: it is lost.", value));
-        conclusion
-            .sentences
-            .extend(winner.map(|winner| say!("The servers keep {value}.", value = self.value(&winner))));
         outline.scenes.push(conclusion);
         Ok(outline)
     }

@@ -211,7 +211,7 @@ pub(super) fn what_if(
     Some(match row.returned_by(other.step()).map(|(_, outcome)| outcome) {
         None | Some(Outcome::Info) => say!("Without {cause}, {client} gets no answer.", cause, client),
         Some(Outcome::Fail) => say!("Without {cause}, {client} is refused.", cause, client),
-        Some(_) if matches!(failure, Failure::Lost(_)) => {
+        Some(_) if matches!(failure, Failure::Lost(_) | Failure::Conflict(_)) => {
             say!("Without {cause}, {value} is not lost.", cause, value = answers::label(run, &row.operation))
         }
         Some(_) if matches!(failure, Failure::Late(..)) => {

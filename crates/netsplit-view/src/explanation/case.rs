@@ -112,6 +112,9 @@ impl Case {
             Subject::Property(_) | Subject::Inconsistency(_) | Subject::State(_) => None,
             Subject::LostWrite => return self.lost_write().await,
             Subject::StaleRead => self.latest_stale_read(),
+            Subject::Request(invoked) if let Some((row, fate)) = self.gone_write(*invoked) => {
+                return self.loss(row, fate).await;
+            }
             Subject::Request(invoked) => served::row(&*self.run, *invoked),
             Subject::Outage => request_of_outage(&*self.run),
         };

@@ -29,6 +29,7 @@ mod fields;
 mod figure;
 mod lanes;
 mod lies;
+mod losses;
 mod obstacles;
 mod proof;
 mod properties;

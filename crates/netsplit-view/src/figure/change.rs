@@ -3,10 +3,10 @@
 use netsplit_checkers::history::Row;
 use netsplit_checkers::model::Model;
 use netsplit_checkers::verdict::Consistency;
-use netsplit_scenarios::assessment::{Writes, missed_write};
+use netsplit_scenarios::assessment::{Loss, WriteFate, Writes, missed_write};
 use netsplit_scenarios::stepping::sent_from;
 use netsplit_scenarios::subject::Subject;
-use netsplit_sim::history::{OpRow, Outcome as Answer};
+use netsplit_sim::history::{OpRow, Operation, Outcome as Answer};
 use netsplit_sim::id::{Link, NodeId, Step};
 use netsplit_sim::run::{Run, Status};
 use netsplit_words::say;
@@ -20,17 +20,14 @@ use crate::format;
 pub(super) struct Before {
     pub(super) state: State,
     step: Step,
-    lost: Vec<Row>,
+    /// The writes that were lost, or had lost a conflict.
+    pub(super) gone: Vec<Row>,
 }
 
 impl Before {
     pub(super) fn new(run: &dyn Run, state: State) -> Self {
-        Self { state, step: run.step(), lost: lost_writes(run) }
+        Self { state, step: run.step(), gone: Writes::of(run).gone().map(|(row, _)| row).collect() }
     }
-}
-
-fn lost_writes(run: &dyn Run) -> Vec<Row> {
-    Writes::of(run).lost().map(|(row, _)| row).collect()
 }
 
 pub(super) fn change_of_walls(before: &State, now: &State) -> Option<String> {
@@ -81,23 +78,25 @@ impl Change<'_> {
     }
 
     pub(super) fn loss(&self) -> Option<Outcome> {
-        let row = lost_writes(self.run).into_iter().find(|row| !self.before.lost.contains(row))?;
+        let writes = Writes::of(self.run);
+        let (row, fate) =
+            writes.lost().chain(writes.gone()).find(|(row, _)| !self.before.gone.contains(row))?;
         let write = &self.run.history()[row];
         let value = self.value(write);
-        let text = match self.those(&|_, _, card| card.writes.contains(&write.operation)) {
-            Some((servers, _)) => say!(
+        let text = match (fate, self.those(&|_, _, card| card.writes.contains(&write.operation))) {
+            (WriteFate::LostConflict(winner), _) => say!(
+                "The write of {value} was done, but it has lost a conflict with {winner}.",
+                value,
+                winner = self.value(&self.run.history()[winner])
+            ),
+            (WriteFate::Lost(Loss::Abandoned), Some((servers, _))) => say!(
                 "The write of {value} was done, but the others go on without it. It is only on {servers}.",
                 value,
                 servers
             ),
-            None => say!("The write of {value} was done, but now it is lost.", value),
+            _ => say!("The write of {value} was done, but now it is lost.", value),
         };
-        let why = if self.before.lost.is_empty() {
-            Subject::LostWrite
-        } else {
-            Subject::Request(write.invoked.step)
-        };
-        Some(Outcome::alarm(text, why))
+        Some(Outcome::alarm(text, Subject::Request(write.invoked.step)))
     }
 
     pub(super) fn own_request(&self) -> Option<Outcome> {
@@ -108,7 +107,7 @@ impl Change<'_> {
             Ending::Done if row.operation.is_delete() => {
                 Outcome::plain(say!("The delete is done.").to_owned())
             }
-            Ending::Done => Outcome::plain(say!("{name} wrote {value}.", name, value)),
+            Ending::Done | Ending::Lost => Outcome::plain(say!("{name} wrote {value}.", name, value)),
             Ending::Read => Outcome::plain(say!("{name} read {value}.", name, value)),
             Ending::Stale => {
                 let missed = missed_write(self.run, row)?;
@@ -144,7 +143,7 @@ impl Change<'_> {
         let more = if row.operation.is_read() {
             self.overlap().or_else(|| self.failed_write(row)).or_else(|| self.written_back())
         } else {
-            self.copies(row)
+            self.siblings(row).or_else(|| self.copies(row))
         };
         obstacle.into_iter().chain(more).for_each(|sentence| outcome.add(&sentence));
         Some(outcome)
@@ -166,6 +165,15 @@ impl Change<'_> {
                 Some(say!("{name} cannot reach {servers}.", name, servers))
             }
         }
+    }
+
+    /// Why a write has not replaced the value before it.
+    fn siblings(&self, write: &OpRow) -> Option<String> {
+        let is_sibling = |other: &&Operation| other.key == write.operation.key && **other != write.operation;
+        let holders = self.now.cards.iter().filter(|card| card.writes.contains(&write.operation));
+        let other = holders.flat_map(|card| &card.writes).find(is_sibling)?;
+        let value = Tile::of_operation(self.run, other).label;
+        Some(say!("{value} stays too, because a write replaces only what its client has seen.", value))
     }
 
     /// Where a write has got to.

@@ -1,6 +1,7 @@
 //! Replays a sequence for its figure. A line that moves is followed step by step, because a message can be read only
 //! while it is in flight.
 
+use netsplit_checkers::history::Row;
 use netsplit_scenarios::open::open_read;
 use netsplit_scenarios::sequence::{Draft, LineResult, LineStatus};
 use netsplit_sim::describe::notation;
@@ -113,11 +114,13 @@ impl Player<'_> {
             };
             let is_told = is_moving || step == opening;
             let before = if is_told { Some(self.before()?) } else { None };
-            let take = if is_moving { Some(self.follow(line)?) } else { None };
+            let is_news = |row| before.as_ref().is_some_and(|before| !before.gone.contains(&row));
+            let take = if is_moving { Some(self.follow(line, &is_news)?) } else { None };
             self.run.seek(line.period[1])?;
             // Of the earlier taps, only the end matters.
             if step <= scene_steps || is_told {
                 self.observe()?;
+                self.state.mark_losses(&*self.run, &is_news);
             }
             if step <= scene_steps && draft.offers().first_line.is_some() {
                 self.state.forget_successes(draft.counts_answers());
@@ -143,6 +146,7 @@ impl Player<'_> {
 
     fn before(&mut self) -> Result<Before, ReplayError> {
         self.observe()?;
+        self.state.mark_losses(&*self.run, &|_| false);
         Ok(Before::new(&*self.run, self.state.clone()))
     }
 
@@ -185,7 +189,7 @@ impl Player<'_> {
         Ok(())
     }
 
-    fn follow(&mut self, line: &LineResult) -> Result<Take, ReplayError> {
+    fn follow(&mut self, line: &LineResult, is_news: &dyn Fn(Row) -> bool) -> Result<Take, ReplayError> {
         let mut take = Take::default();
         let waited = self.state.results.clone();
         while self.run.next_at().is_some_and(|next| next <= line.period[1]) {
@@ -198,7 +202,9 @@ impl Player<'_> {
             take.record_step(&*self.run, has_changed, is_unattended);
         }
         selection::complete_exchanges(&mut take.messages, 0);
-        if self.state != self.without_own_wait(&waited) {
+        let filmed = self.without_own_wait(&waited);
+        self.state.mark_losses(&*self.run, is_news);
+        if self.state != filmed {
             take.states.push((self.run.now(), self.state.clone()));
         }
         Ok(take)

@@ -131,7 +131,7 @@ impl<'a> Shapes<'a> {
         let colour = match result.ending {
             Ending::Done | Ending::Read => GOOD,
             Ending::Waits => SOFT,
-            Ending::Stale | Ending::Older | Ending::Refused | Ending::NoAnswer => BAD,
+            Ending::Lost | Ending::Stale | Ending::Older | Ending::Refused | Ending::NoAnswer => BAD,
         };
         let mut words = result.ending.words();
         let mut tile =

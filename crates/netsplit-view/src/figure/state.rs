@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_scenarios::assessment::{goes_back, missed_write, stored};
+use netsplit_checkers::history::Row;
+use netsplit_scenarios::assessment::{Writes, goes_back, missed_write, stored};
 use netsplit_sim::describe::state_facts::{EntryKind, ServerFacts};
 use netsplit_sim::describe::{LogCell, Tone, Window, shown_key, shown_value};
 use netsplit_sim::history::{OpRow, Operation, Outcome, Value};
@@ -96,6 +97,8 @@ pub enum Ending {
     Waits,
     /// The write is acknowledged.
     Done,
+    /// The write was acknowledged, but is lost or has lost a conflict.
+    Lost,
     /// The read has returned what is current.
     Read,
     /// The read has missed an acknowledged write.
@@ -127,6 +130,24 @@ impl State {
         self.results.retain(|result| result.ending != Ending::Done);
         self.answered.retain(|_| keeps_responders);
     }
+
+    /// Marks the clients whose writes are gone. A later request of the client hides that, unless the loss `is_news`.
+    pub(super) fn mark_losses(&mut self, run: &dyn Run, is_news: &dyn Fn(Row) -> bool) {
+        let latest = |client: NodeId| run.history().iter().rposition(|row| row.client == client);
+        // A write may have come back.
+        for result in self.results.iter_mut().filter(|result| result.ending == Ending::Lost) {
+            if let Some(row) = latest(result.client) {
+                *result = ClientResult::of(run, &run.history()[row]);
+            }
+        }
+        for (row, _) in Writes::of(run).gone() {
+            let write = &run.history()[row];
+            if is_news(row) || latest(write.client) == Some(row) {
+                self.results.retain(|other| other.client != write.client);
+                self.results.push(ClientResult { ending: Ending::Lost, ..ClientResult::of(run, write) });
+            }
+        }
+    }
 }
 
 impl Ending {
@@ -146,6 +167,7 @@ impl Ending {
         match self {
             Self::Waits => say!("waits"),
             Self::Done => say!("done"),
+            Self::Lost => say!("lost"),
             Self::Read => say!("read"),
             Self::Stale => say!("stale"),
             Self::Older => say!("older"),
@@ -212,7 +234,11 @@ impl Tile {
 
 impl ClientResult {
     pub(super) fn of(run: &dyn Run, row: &OpRow) -> Self {
-        Self { client: row.client, tile: Tile::of_request(run, row), ending: Ending::of(run, row) }
+        let ending = Ending::of(run, row);
+        // “Stale nothing” would be a riddle.
+        let is_plain =
+            ending == Ending::Stale && matches!(row.returned, Some((_, Outcome::Ok(Value::Absent))));
+        Self { client: row.client, tile: Tile::of_request(run, row).filter(|_| !is_plain), ending }
     }
 }
 

@@ -56,7 +56,7 @@ impl Token {
     /// That of the message with which a request has ended.
     pub(super) fn of_answer(run: &dyn Run, row: &OpRow) -> Self {
         match Ending::of(run, row) {
-            Ending::Done => Self::Yes,
+            Ending::Done | Ending::Lost => Self::Yes,
             Ending::Refused => Self::No,
             Ending::Waits | Ending::NoAnswer => Self::Words("?".to_owned()),
             Ending::Read | Ending::Stale | Ending::Older => {

@@ -17,15 +17,19 @@ use crate::format;
 
 pub(super) fn answer(run: &dyn Run, record: &RunRecord, check: Option<HistoryCheck<'_>>) -> Answer {
     let history = history(run, record, check);
-    let held = judge::with_vanished_keys(run, run.replicas());
-    let lost = lost_writes::finding(run, &held);
+    let lost = lost_writes::finding(run);
     let properties = properties::findings(run, &record.scenario);
     let hides_lag = || check.is_some_and(|check| is_promised(run, record, check.what));
-    let replicas = consistency::replicas(run, &held, hides_lag);
-    let of_clients = Vec::from_iter(history.clone().into_iter().chain(lost));
-    // A script's properties are in its author's words, which say more than a consistency model.
-    let is_script = code::param(&record.scenario).is_some();
-    let mut findings = if is_script { [properties, of_clients] } else { [of_clients, properties] }.concat();
+    let replicas = consistency::replicas(run, &run.replicas(), hides_lag);
+    let [of_history, lost] = [history.clone(), lost].map(Vec::from_iter);
+    // A script's properties are in its author's words, and those of a log name the rule that a loss has broken.
+    let mut findings = if code::param(&record.scenario).is_some() {
+        [properties, of_history, lost].concat()
+    } else if run.facts().log().is_some() {
+        [of_history, properties, lost].concat()
+    } else {
+        [of_history, lost, properties].concat()
+    };
     findings.extend(replicas);
     tiny_sort::stable::sort_by_key(&mut findings, |finding| finding.status);
     if let Some(worst) = findings.first_mut().filter(|worst| worst.status == Status::Failed) {

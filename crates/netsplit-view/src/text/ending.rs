@@ -1,18 +1,14 @@
 //! What the removal of the last wall has done: who steps down, and which writes are gone.
 
-use std::collections::BTreeSet;
-
-use netsplit_scenarios::assessment::Copies;
+use netsplit_scenarios::assessment::{Copies, Coverage, WriteFate, Writes};
 use netsplit_sim::fault::{self, FaultKind};
 use netsplit_sim::history::{Function, OpRow, Outcome, Value};
-use netsplit_sim::id::{Link, NodeId, Step};
-use netsplit_sim::intervention::Intervention;
+use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
 use crate::format;
 use crate::stage::logs::{Authority, Entry, Logs};
-use crate::stage::wall_picture::side_view;
 
 /// So many indexes of the logs are watched after a heal. Half of them lie before the end of the longest log.
 const WATCHED: u64 = 64;
@@ -24,7 +20,7 @@ const MOST_NAMED: usize = 6;
 pub struct Ending {
     /// Up to three short sentences.
     pub text: String,
-    /// The step that invoked the first write that is discarded, once no log has its entry.
+    /// The step that invoked the write that is gone: in a log, the first that is discarded, once no log has its entry.
     pub discarded: Option<Step>,
 }
 
@@ -32,7 +28,7 @@ pub struct Ending {
 #[derive(Default)]
 pub struct Heal {
     /// What the replicas of a store have agreed on.
-    agreement: Option<String>,
+    agreement: Option<Ending>,
     leadership: Option<Leadership>,
 }
 
@@ -56,7 +52,7 @@ impl Heal {
             return self.leadership.as_mut()?.ending(run);
         }
         self.agreement = self.agreement.take().or_else(|| reconciliation(run));
-        self.agreement.clone().map(|text| Ending { text, discarded: None })
+        self.agreement.clone()
     }
 }
 
@@ -128,11 +124,10 @@ pub fn is_healed(run: &dyn Run) -> bool {
 }
 
 /// Which value has won and which write is lost, from when the replicas agree after the last wall until the next write.
-fn reconciliation(run: &dyn Run) -> Option<String> {
+fn reconciliation(run: &dyn Run) -> Option<Ending> {
     let walls = fault::so_far(run).into_iter().filter(|fault| matches!(fault.kind, FaultKind::Wall(_)));
     let wall = walls.max_by_key(|wall| wall.end.map_or(usize::MAX, |end| end.entry))?;
     let writes = || run.history().iter().rev().filter(|row| row.operation.function == Function::Write);
-    let Intervention::SetWall(_, cuts) = &run.fault_schedule()[wall.start.entry].what else { return None };
     if writes().next()?.invoked.time > wall.end?.at {
         return None;
     }
@@ -140,43 +135,43 @@ fn reconciliation(run: &dyn Run) -> Option<String> {
     let held = replicas.values().next().filter(|first| replicas.values().all(|other| other == *first))?;
     let shown = format::notation(writes().map(|row| row.operation.value));
     let values = Vec::from_iter(held.iter().map(|number| shown(Value::Number(*number))));
+    let plain = |text| Some(Ending { text, discarded: None });
     if values.len() > 1 {
-        return Some(say!(
+        return plain(say!(
             "The replicas agree again: {values} were written concurrently, so they keep each.",
             values = format::joined(&values)
         ));
     }
-    let (value, winner) =
-        (values.first()?, writes().find(|row| row.operation.value == Value::Number(held[0]))?);
-    let side_of = |client| {
-        BTreeSet::from_iter(run.topology().servers().filter(|id| !cuts.contains(&Link::new(client, *id))))
-    };
-    // A write that needed the healing to complete has seen the other side's.
-    let was_parted = |row: &&OpRow| {
-        let sides = [row.client, winner.client].map(side_of);
-        sides[0].is_disjoint(&sides[1]) && sides.iter().all(|side| side_view(run, side).able)
-    };
-    let is_acknowledged = |row: &&OpRow| matches!(row.returned_by(run.step()), Some((_, Outcome::Ok(_))));
-    let behind_wall = writes().take_while(|row| row.invoked.time >= wall.start.at);
-    Some(
-        match behind_wall.filter(is_acknowledged).filter(|row| row.client != winner.client).find(was_parted) {
-            Some(lost) => say!(
+    let value = values.first()?;
+    let rows = Coverage::of(run).rows;
+    let gone = Writes::of(run).gone().filter(|(row, _)| rows[*row].invoked.time >= wall.start.at).last();
+    if let Some((row, fate)) = gone {
+        let (client, lost) = (rows[row].client, shown(rows[row].operation.value));
+        let text = match fate {
+            WriteFate::LostConflict(_) => say!(
+                "The replicas agree again: {client}'s write of {lost} has lost a conflict, and {value} has won.",
+                value,
+                client,
+                lost
+            ),
+            _ => say!(
                 "The replicas agree again: {value} has won, and {client}'s write of {lost} is lost.",
                 value,
-                client = lost.client,
-                lost = shown(lost.operation.value)
+                client,
+                lost
             ),
-            // Otherwise the value would seem to go back in time.
-            None if !is_acknowledged(&winner)
-                && writes().any(|row| is_acknowledged(&row) && row.invoked.step > winner.invoked.step) =>
-            {
-                say!(
-                    "The replicas agree again: {client}'s unfinished write of {value} has taken effect late.",
-                    client = winner.client,
-                    value
-                )
-            }
-            None => say!("The replicas agree again: all have caught up with {value}.", value),
-        },
-    )
+        };
+        return Some(Ending { text, discarded: Some(rows[row].invoked.step) });
+    }
+    let winner = writes().find(|row| row.operation.value == Value::Number(held[0]))?;
+    let is_acknowledged = |row: &OpRow| matches!(row.returned_by(run.step()), Some((_, Outcome::Ok(_))));
+    // Otherwise the value would seem to go back in time.
+    if !is_acknowledged(winner) && writes().any(|row| is_acknowledged(row) && row.invoked > winner.invoked) {
+        return plain(say!(
+            "The replicas agree again: {client}'s unfinished write of {value} has taken effect late.",
+            client = winner.client,
+            value
+        ));
+    }
+    plain(say!("The replicas agree again: all have caught up with {value}.", value))
 }

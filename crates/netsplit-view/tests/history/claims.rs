@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use netsplit_scenarios::assessment::Writes;
 use netsplit_scenarios::document::run_record::{Entry, RunRecord};
 use netsplit_scenarios::gallery;
 use netsplit_scenarios::open::open;
@@ -12,7 +13,7 @@ use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 use netsplit_view::history::Account;
-use netsplit_view::history::losses::Losses;
+use netsplit_view::history::losses;
 use netsplit_view::summary::{Answer, Status, Summary};
 
 const RAISED: SimTime = SimTime::from_millis(500);
@@ -102,15 +103,15 @@ fn lost(path: &str, at_point: bool) -> Vec<String> {
     run.seek(record.scenario.point.filter(|_| at_point).unwrap_or(run.until())).expect("it ends");
     let history = Arc::new(judging::history(&*run, run.step()).expect("nothing was forgotten"));
     let account = Account::of_run(&*run, history);
-    Losses::of(&*run, &account).expect("replicas agree then").told(&account)
+    Writes::of(&*run).gone().map(|(row, fate)| losses::sentence(&*run, &account, row, fate)).collect()
 }
 
 #[test]
-fn an_acknowledged_write_that_is_gone_is_told_once_replicas_agree() {
+fn an_acknowledged_write_that_is_gone_is_told() {
     let [told] = &lost("register/ap-last-writer-wins", false)[..] else {
         panic!("one of two writes is gone")
     };
-    assert!(told.contains("was acknowledged but lost a tie"), "{told}");
+    assert!(told.contains("was acknowledged but lost a conflict"), "{told}");
     let [told] = &lost("register/ap-skewed-clock", true)[..] else { panic!("the later write is gone") };
     assert!(told.contains("was acknowledged but lost: "), "{told}");
     assert!(

@@ -74,7 +74,6 @@ impl Clients {
             operation: call.operation,
             invoked: moment(2 * position + 1),
             received: None,
-            replaces: None,
             returned: call.answer.clone().map(|(requests, outcome)| (moment(2 * requests), outcome)),
         });
         let history = History::new(rows.map(|row| judge::operation(&row, Step(0))).collect());

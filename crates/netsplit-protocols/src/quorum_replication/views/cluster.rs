@@ -127,25 +127,6 @@ pub(in crate::quorum_replication) fn replicas(world: &World<QuorumReplication>) 
     })
 }
 
-/// What the running servers keep of a key. Hints and the copies of former homes count, since they may still be
-/// handed over.
-pub(in crate::quorum_replication) fn copies(world: &World<QuorumReplication>, key: u32) -> Vec<Vec<i64>> {
-    let (config, mut copies) = (world.config(), Vec::new());
-    for id in world.topology().servers() {
-        let Some(server) = world.server(id) else { continue };
-        let kept = super::server::kept(config, server, world.disk(id));
-        let own = numbers(&kept.store.get(key));
-        if !own.is_empty() || server.ring.homes(key, config.n).contains(id) {
-            copies.push(own);
-        }
-        if !kept.hints.is_empty() {
-            let hints = world.topology().servers().filter_map(|home| kept.hints.get(&(home, key)));
-            copies.extend(hints.map(numbers));
-        }
-    }
-    copies
-}
-
 /// An order as a menu shows it, if its name does not say enough.
 pub(in crate::quorum_replication) fn order_text(id: NodeId, ordered: OrderName) -> Option<String> {
     match ordered {

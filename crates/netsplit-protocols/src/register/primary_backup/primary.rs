@@ -184,7 +184,8 @@ impl Primary {
         ctx.note(Note::new(rules::PRIMARY_WRITE, values));
         let state = State::Numbered(Numbered { view: ctx.disk().view, number: self.number, value });
         ctx.persist(Write::Take(id));
-        ctx.persist(Write::Put(request.operation.key, state.clone()));
+        let own = ctx.disk().state(request.operation.key, Kind::Numbered);
+        Server::replace(request.operation.key, &own, state.clone(), ctx);
         self.run(Job::Serve(request), self.members, Some(state), ctx);
     }
 

@@ -8,6 +8,7 @@ mod or_set;
 
 use std::rc::Rc;
 
+use netsplit_sim::copies::Precedence;
 use netsplit_sim::encode::Encode;
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::history::{Function, Value};
@@ -91,6 +92,16 @@ pub enum Reading {
 }
 
 impl Kind {
+    /// What decides between two writes. Counters and sets have none.
+    pub(super) fn precedence(self) -> Option<Precedence> {
+        match self {
+            Self::Tagged | Self::Siblings => Some(Precedence::Versions),
+            Self::Stamped => Some(Precedence::Timestamps),
+            Self::Numbered => Some(Precedence::Leader),
+            Self::Counter | Self::Set => None,
+        }
+    }
+
     /// Whether keys of this kind support the function. A compare-and-set solves consensus, which registers
     /// cannot (Herlihy 1991); a primary can, since it decides alone.
     pub fn supports(self, function: Function) -> bool {
@@ -176,6 +187,15 @@ impl State {
         match self {
             Self::Tagged(tagged) => Some(tagged.tag),
             _ => None,
+        }
+    }
+
+    /// The number of its tag, or the time of its timestamp.
+    pub(super) fn rank(&self) -> Option<i64> {
+        match self {
+            Self::Tagged(tagged) => i64::try_from(tagged.tag.number).ok(),
+            Self::Stamped(stamped) => stamped.stamp.map(|stamp| stamp.time.0),
+            Self::Siblings(_) | Self::Counter(_) | Self::Set(_) | Self::Numbered(_) => None,
         }
     }
 

@@ -390,7 +390,7 @@ pub(super) const FORMS: &[Form] = &[
         task: Some(|it| say!("Is {value} lost now?", value = it.item)),
         example: "expect A is not lost",
         help: word!(
-            "A value is lost if no server has it or a write that overwrote it, not even a server that is down."
+            "A value is lost if no server has it or a write that overwrote it. A crashed server counts until a failover."
         ),
         play: |player, line| player.expect_loss(&line.values, line.is_true),
         ..EXPECTATION

@@ -1,5 +1,6 @@
 //! Checks what a line expects.
 
+use netsplit_checkers::history::Row;
 use netsplit_sim::history::{OpRow, Operation, Outcome, Value};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::property::CheckStatus;
@@ -7,6 +8,7 @@ use netsplit_sim::run::Status;
 use netsplit_words::say;
 
 use super::{Attempt, Failure, Player, not_played};
+use crate::assessment::{Loss, WriteFate, fates};
 use crate::sequence::LineStatus;
 use crate::sequence::line::{Nodes, Written};
 
@@ -40,21 +42,32 @@ impl Player<'_> {
 
     /// `expect A is lost`.
     pub(in crate::sequence) fn expect_loss(&self, values: &[Written], is_true: bool) -> Attempt {
-        let successors = self.successors(values);
+        let is_meant = |write: &Operation| values.iter().any(|value| value.is_of(write));
         let mut holders = Nodes::new();
-        let mut survivor = successors.iter().copied().find(Operation::is_delete);
         for server in self.servers() {
-            let contents = self.contents(server)?;
-            holders
-                .extend(contents.iter().any(|held| values.iter().any(|it| it.is_of(held))).then_some(server));
-            survivor = contents.into_iter().find(|held| successors.contains(held)).or(survivor);
+            holders.extend(self.contents(server)?.iter().any(is_meant).then_some(server));
         }
-        let found = match survivor.filter(|_| holders.is_empty()) {
-            Some(delete) if delete.is_delete() => say!("It is deleted, and not lost.").to_owned(),
-            Some(write) => say!("It is overwritten by {value}, and not lost.", value = self.content(&write)),
-            None => say!("Servers that have it: {servers}.", servers = self.list(&holders)),
+        let holders = self.list(&holders);
+        let fates = fates(&*self.run, &|row| is_meant(&row.operation));
+        let survivor = fates.iter().find(|(_, fate)| !fate.is_gone());
+        let write = |row: Row| self.run.history()[row].operation;
+        let found = match survivor.or(fates.last()).map(|(_, fate)| *fate) {
+            Some(WriteFate::Overwritten(by)) if write(by).is_delete() => {
+                say!("It is deleted, and not lost.").to_owned()
+            }
+            Some(WriteFate::Overwritten(by)) => {
+                say!("It is overwritten by {value}, and not lost.", value = self.content(&write(by)))
+            }
+            Some(WriteFate::Stranded) => say!("A server that is down can still bring it back.").to_owned(),
+            Some(WriteFate::LostConflict(to)) => {
+                say!("It has lost a conflict with {value}.", value = self.content(&write(to)))
+            }
+            Some(WriteFate::Lost(Loss::Abandoned)) => {
+                say!("A leader has gone on without it, and only crashed servers have it.").to_owned()
+            }
+            _ => say!("Servers that have it: {servers}.", servers = holders),
         };
-        met((holders.is_empty() && survivor.is_none()) == is_true, found)
+        met(survivor.is_none() == is_true, found)
     }
 
     /// `expect A is committed`.

@@ -10,7 +10,7 @@
 //! | typed logs, `can entry 3 of S1 be lost?` | `logs.rs` |
 //! | the actions, expectations and late messages of a script | `scripts.rs`, and `spread.rs` for their limits |
 //! | the lines below `the reader plays` | `taps.rs`, and `unattended.rs` for what happens after each |
-//! | `expect` | `claims.rs`, and `overwrites.rs` for what is lost |
+//! | `expect` | `claims.rs` |
 //!
 //! `state.rs` looks at the run, `past.rs` remembers what it would forget, `wording.rs` names things, and `news.rs` says
 //! what a line has changed.
@@ -22,7 +22,6 @@ mod environment;
 mod logs;
 mod messages;
 mod news;
-mod overwrites;
 mod past;
 mod replication;
 mod requests;
@@ -124,7 +123,6 @@ pub(super) fn possible() -> &'static str {
 
 fn play_lines(plan: &Plan) -> Result<Played, OpenError> {
     let mut player = Player::new(plan, start(plan)?, Past::new(plan));
-    player.past.tracks_overwrites = player.needs_overwrites();
     let mut start = player.start_script().err();
     let opens = player.run.now() + SimDuration(PAUSE.0 * 3 / 4);
     // If even the start overruns, none of its messages may arrive.
@@ -210,9 +208,7 @@ impl<'a> Player<'a> {
     fn attempt(&mut self, line: &Line) -> LineStatus {
         let before = self.snapshot();
         self.candidate = None;
-        let held = self.held_values();
         let acted = self.act(line);
-        self.remember_overwrites(&held, before.step);
         let verdict =
             self.check_script().and(acted).map_or_else(|failure| self.fail(failure), |()| LineStatus::Holds);
         if !self.is_overrun && !matches!(line.action, Action::Logs(_)) {

@@ -263,5 +263,12 @@ impl Player<'_> {
         } else {
             say!("{value} is on {holders}.", holders, value = self.content(write))
         });
+        let beside = held.values().filter(|values| !write.is_delete() && has_it(values)).flatten();
+        if let Some(other) = beside.copied().find(|value| write.value != Value::Number(*value)) {
+            self.say(say!(
+                "{value} stays too, because a write replaces only what its client has seen.",
+                value = self.content(&Operation::write(write.key, other))
+            ));
+        }
     }
 }

@@ -39,10 +39,6 @@ pub(super) struct Past {
     pub(super) committed_entries: Vec<CommittedEntry>,
     /// How much of each server's log is in `committed`.
     pub(super) settled: BTreeMap<NodeId, u64>,
-    /// Whether `overwrites` is kept, which costs a look at all replicas in each line.
-    pub(super) tracks_overwrites: bool,
-    /// Each write that a replica has replaced, with the write or the delete that has overwritten it.
-    pub(super) overwrites: Vec<[Operation; 2]>,
     /// For each proposer, the latest of its own ballots that it has used.
     pub(super) stood_in: BTreeMap<NodeId, u64>,
     /// For each candidate, the latest round in which others have voted for it, and who they are.

@@ -4,13 +4,15 @@
 
 mod page;
 mod pages;
+mod replacements;
 mod tail;
 
 use std::rc::Rc;
 
+use crate::copies::{GivenUp, Precedence, Replacement, StoredCopy, rivals};
 use crate::describe::{About, Mark, Violation};
 use crate::event::{Event, EventKind, HistoryChange, Sent, StepReport};
-use crate::history::{Deferred, Moment, OpRow, Value};
+use crate::history::{Deferred, Moment, OpRow, Outcome};
 use crate::id::{NodeId, Step, Topology};
 use crate::intervention::Scheduled;
 use crate::note::Note;
@@ -19,6 +21,7 @@ use crate::time::SimTime;
 
 use page::Page;
 use pages::Pages;
+use replacements::Replacements;
 use tail::Tail;
 
 /// Maximum number of operations retained; the limit for marks is twice this. The oldest are evicted first.
@@ -42,6 +45,7 @@ pub(super) struct Log {
     /// The first operations and the invocation of the last of them, once `history` has evicted any.
     early: Option<(Moment, Rc<[OpRow]>)>,
     deferred: Tail<Deferred>,
+    replacements: Replacements,
 }
 
 impl Log {
@@ -64,6 +68,7 @@ impl Log {
             history: Tail::new(MOST_ROWS, until),
             early: None,
             deferred: Tail::new(MOST_ROWS, until),
+            replacements: Replacements::default(),
         };
         log.record_rows(about, boot, Moment::default());
         log
@@ -131,15 +136,7 @@ impl Log {
                     self.early = early.last().map(|last| (last.invoked, early.into()));
                 }
                 let invoked = moment;
-                let row = OpRow {
-                    process,
-                    client,
-                    operation,
-                    invoked,
-                    received: None,
-                    returned: None,
-                    replaces: None,
-                };
+                let row = OpRow { process, client, operation, invoked, received: None, returned: None };
                 self.history.push(row, moment.time);
             }
             HistoryChange::Deferred(deferred) => self.deferred.push(deferred, moment.time),
@@ -164,10 +161,43 @@ impl Log {
         Rc::make_mut(&mut self.history.rows).get_mut(kept as usize)
     }
 
-    /// Records what the replicas held when an operation was invoked.
-    pub(super) fn record_replaced(&mut self, row: u32, value: Option<Value>) {
-        if let Some(row) = self.operation_mut(row) {
-            row.replaces = value;
+    /// Records which writes have given way in the latest step. `copies` lists those of a key on all servers.
+    pub(super) fn record_replacements(
+        &mut self,
+        report: &StepReport,
+        precedence: Precedence,
+        copies: &dyn Fn(u32) -> Vec<StoredCopy>,
+    ) {
+        // A history that has evicted rows is not checked beyond its early part.
+        if self.history.forgotten > 0 {
+            return;
+        }
+        let moment = self.known;
+        let add_rivals = |replacements: &mut Replacements, key, old| {
+            rivals(old, &copies(key)).for_each(|new| replacements.add_rival(moment, key, [old, new]));
+        };
+        for &GivenUp { key, old, new } in &report.given_up {
+            match new {
+                Some(new) => self.replacements.add_at_server(moment, key, [old, new]),
+                None => add_rivals(&mut self.replacements, key, old),
+            }
+        }
+        for change in &report.history {
+            match change {
+                HistoryChange::Invoked { row, operation, .. } if operation.overwrites() => {
+                    self.replacements.add_write(moment, *row, *operation);
+                }
+                // A leader has stored whatever it acknowledges.
+                HistoryChange::Returned { row, outcome: Outcome::Ok(_) }
+                    if precedence != Precedence::Leader =>
+                {
+                    let operation = self.history.rows[*row as usize].operation;
+                    if operation.overwrites() {
+                        add_rivals(&mut self.replacements, operation.key, operation.value);
+                    }
+                }
+                _ => {}
+            }
         }
     }
 
@@ -202,6 +232,7 @@ impl Log {
             row.received = row.received_by(known.step);
             row.returned = row.returned_by(known.step);
         }
+        self.replacements.truncate(known.step, &self.history.rows);
     }
 
     /// Sets the memory budget for pages, in bytes.
@@ -213,6 +244,7 @@ impl Log {
     pub(super) fn report(&self, memory: &mut Memory) {
         memory.log_bytes = self.pages.bytes();
         memory.row_bytes = self.marks.bytes() + self.history.bytes() + self.deferred.bytes();
+        memory.row_bytes += self.replacements.bytes();
         memory.row_bytes += self.early.as_ref().map_or(0, |(_, rows)| size_of_val(&**rows));
         memory.events_forgotten = self.known.step.0 - self.pages.len();
         memory.marks_forgotten = self.marks.forgotten;
@@ -270,6 +302,10 @@ impl Log {
 
     pub(super) fn deferred_until(&self, step: Step) -> &[Deferred] {
         until(&self.deferred.rows, |deferred| deferred.invoked <= step)
+    }
+
+    pub(super) fn replacements_until(&self, step: Step) -> &[Replacement] {
+        until(&self.replacements.all, |replacement| replacement.moment.step <= step)
     }
 
     pub(super) fn early_history(&self) -> Option<(Moment, &[OpRow])> {

@@ -127,7 +127,6 @@ fn requests_are_numbered_after_the_evicted_ones_and_end_only_before_the_cursor()
         operation: Operation::read(0),
         invoked: at(invoked),
         received: None,
-        replaces: None,
         returned: Some((at(returned), outcome)),
     };
     let rows =

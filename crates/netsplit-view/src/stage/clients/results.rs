@@ -1,8 +1,8 @@
 //! What a client has got, in words: `✗ write x=A: refused`.
 
-use netsplit_scenarios::assessment::goes_back;
+use netsplit_scenarios::assessment::{fates, goes_back};
 use netsplit_sim::event::EventKind;
-use netsplit_sim::history::{Function, OpRow, Operation, Outcome};
+use netsplit_sim::history::{Function, OpRow, Operation, Outcome, Value};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
@@ -123,6 +123,10 @@ fn words(run: &dyn Run, row: &OpRow) -> (char, String, Answer) {
             ('✗', say!("not set").to_owned(), Answer::Refused)
         }
         Some(Outcome::Fail) => ('✗', say!("refused").to_owned(), Answer::Refused),
+        Some(Outcome::Ok(Value::Absent)) if stale_reads::is_stale(run, row) => {
+            ('!', say!("stale, no value").to_owned(), Answer::Unknown)
+        }
+        Some(_) if is_gone(run, row) => ('!', say!("lost").to_owned(), Answer::Unknown),
         Some(outcome) => match format::returned(&row.operation, outcome, format::counts(run.history())) {
             Some(value) if stale_reads::is_stale(run, row) => {
                 ('!', say!("stale {value}", value), Answer::Unknown)
@@ -132,6 +136,14 @@ fn words(run: &dyn Run, row: &OpRow) -> (char, String, Answer) {
             None => ('✓', say!("done").to_owned(), Answer::Done),
         },
     }
+}
+
+/// Whether a write is lost or has lost a conflict. That takes a look at the whole history, which is short only in a lab
+/// or a sequence.
+fn is_gone(run: &dyn Run, write: &OpRow) -> bool {
+    write.operation.overwrites()
+        && (run.extension().pacing.is_some() || run.names().is_some())
+        && fates(run, &|row| row.invoked == write.invoked).iter().any(|(_, fate)| fate.is_gone())
 }
 
 /// An operation with its verb: `write x=A`.
