@@ -24,6 +24,8 @@ thread_local! {
 pub struct NodeNames {
     servers: Vec<String>,
     clients: Vec<String>,
+    /// For each user, the client whose name it goes by.
+    users: Vec<NodeId>,
     graph: Option<Rc<Graph>>,
 }
 
@@ -33,19 +35,20 @@ pub struct Scope(NodeNames);
 
 impl NodeNames {
     /// No names at all, as stored data and exports need it.
-    pub const IDS: Self = Self { servers: Vec::new(), clients: Vec::new(), graph: None };
+    pub const IDS: Self = Self { servers: Vec::new(), clients: Vec::new(), users: Vec::new(), graph: None };
 
     /// Those of a run's service map, sequence, script or lab.
     pub fn of(run: &dyn Run) -> Self {
         run.names().map(Self::of_author).unwrap_or_else(|| Self {
             servers: run.display().presentation().map(|it| it.names.clone()).unwrap_or_default(),
             clients: people(run).iter().map(|name| (*name).to_owned()).collect(),
+            users: stand_ins(run),
             graph: run.map().map(MapRun::graph),
         })
     }
 
     pub(super) fn of_author(names: &Names) -> Self {
-        Self { servers: names.servers.clone(), clients: names.clients.clone(), graph: None }
+        Self { servers: names.servers.clone(), clients: names.clients.clone(), ..Self::IDS }
     }
 
     /// Uses these names until the scope is dropped.
@@ -58,6 +61,9 @@ impl NodeNames {
     }
 
     fn get(&self, id: NodeId) -> Option<String> {
+        if let Some(client) = id.user_number().and_then(|number| self.users.get(number)) {
+            return self.get(*client).or_else(|| Some(client.to_string()));
+        }
         let listed = if id.is_client() { &self.clients } else { &self.servers };
         let name = listed.get(usize::from(id.index())).filter(|name| !name.is_empty());
         name.cloned().or_else(|| self.graph.as_ref()?.name(id))
@@ -94,6 +100,12 @@ pub fn write_for_people(is_for_people: bool) {
 
 fn people(run: &dyn Run) -> &'static [&'static str] {
     if HAS_PEOPLE.get() && run.extension().lab.is_some() { &PEOPLE } else { &[] }
+}
+
+/// Without a load, a user only sends a request for a client that is busy, and a reader knows only that client.
+fn stand_ins(run: &dyn Run) -> Vec<NodeId> {
+    let has_stand_ins = HAS_PEOPLE.get() && run.extension().load.is_empty();
+    if has_stand_ins { run.simulator().clients_of_users() } else { Vec::new() }
 }
 
 pub(crate) fn name(id: NodeId) -> Option<String> {

@@ -125,6 +125,10 @@ impl<P: Describe, O: Properties<P>> SimulatorRun for Execution<P, O> {
         self.kernel().generates_values()
     }
 
+    fn clients_of_users(&self) -> Vec<NodeId> {
+        self.kernel().clients_of_users()
+    }
+
     fn workloads_resume_at(&self) -> SimTime {
         self.kernel().workloads_resume_at()
     }

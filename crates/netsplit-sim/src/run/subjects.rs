@@ -80,6 +80,8 @@ pub trait SimulatorRun {
     fn has_carried(&self, link: Link) -> bool;
     /// Whether all workloads make up the values that they write.
     fn generates_values(&self) -> bool;
+    /// For each [user](NodeId::is_user) up to the cursor, the client that it belongs to.
+    fn clients_of_users(&self) -> Vec<NodeId>;
     /// The time until which paced workloads pause. It may be in the past.
     fn workloads_resume_at(&self) -> SimTime;
     /// The server that a client's next request goes to, if it reconnects and is cut off from its home.

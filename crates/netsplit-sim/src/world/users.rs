@@ -52,6 +52,10 @@ impl Kernel {
         self.clients.len().saturating_sub(usize::from(self.fixed.topology.clients))
     }
 
+    pub(crate) fn clients_of_users(&self) -> Vec<NodeId> {
+        (0..self.user_count()).map(|number| self.place(NodeId::user(number))).collect()
+    }
+
     /// A user's client; any other participant stands for itself.
     pub(super) fn place(&self, id: NodeId) -> NodeId {
         if id.is_user() { self.client_slot(id).place } else { id }

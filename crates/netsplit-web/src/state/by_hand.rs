@@ -1,5 +1,6 @@
 //! Requests that the user sends.
 
+use netsplit_sim::describe::notation;
 use netsplit_sim::history::{Function, Operation, Value};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::Intervention;
@@ -23,12 +24,21 @@ fn next_after(written: impl IntoIterator<Item = Value>) -> i64 {
     highest.max().map_or(1, |highest| highest + 1)
 }
 
+/// A request as the stage will show it. A value of the user's own after Z ends the letters, so it is a number there.
+pub(crate) fn label(operation: &Operation) -> String {
+    let asked = || results::asked(operation);
+    match operation.value {
+        Value::Number(number) if notation::goes_on_in_letters(number) => notation::as_stored(asked),
+        _ => asked(),
+    }
+}
+
 /// Menu items that write and read the key of the latest operation in one click. Other data types need the form.
 pub(crate) fn items(run: &dyn Run, client: NodeId) -> Vec<Item> {
     let key = run.history().last().map_or(0, |row| row.operation.key);
     let is_register = run.about().functions.contains(&Function::Write) && !format::counts(run.history());
     let item = |(operation, key)| Item {
-        label: format::capital(&results::asked(&operation)),
+        label: format::capital(&label(&operation)),
         key,
         action: Action::Intervene {
             what: Intervention::Request { client, operation, via: None },

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use netsplit_scenarios::edit::region_presets::PRESETS;
 use netsplit_scenarios::gallery::labs::LABS;
 use netsplit_scenarios::link;
+use netsplit_sim::describe::{node_names, notation};
 use netsplit_sim::id::{NodeId, WallId};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::time::SimDuration;
@@ -12,6 +13,7 @@ use netsplit_view::panels::menu::Action;
 use netsplit_view::picture::{self, Subject, What};
 use netsplit_view::stage::board::Board;
 use netsplit_view::stage::layout::StageSize;
+use netsplit_view::stage::node_picture;
 use netsplit_view::summary::Summary;
 use netsplit_view::text::ending::Heal;
 use netsplit_view::text::lab_note::{awaited_election, better_wall, rival_write};
@@ -88,6 +90,36 @@ fn a_write_on_one_side_and_a_read_on_the_other_prove_cap_whenever_they_are_sent(
             assert_eq!(open(&model.shared()).session().run().digest(), model.session().run().digest());
         }
     }
+}
+
+#[test]
+fn a_request_from_the_menu_has_the_value_and_the_client_that_the_menu_names() {
+    node_names::write_for_people(true);
+    for path in LABS.iter().flat_map(|lab| lab.paths) {
+        let mut model = open(&format!("#scenario={path}"));
+        // The second request finds the client busy with the first.
+        for value in [101, 102] {
+            notation::set(model.session().run());
+            choose(&mut model, 0, &format!("Write x={value}"));
+            let run = model.session().run();
+            notation::set(run);
+            let said =
+                run.notes(run.step()).iter().map(|note| run.about().sentence(note)).collect::<String>();
+            assert!(said.starts_with("Alice ") && said.contains(&value.to_string()), "{path}: {said}");
+        }
+    }
+}
+
+#[test]
+fn a_screen_reader_hears_that_a_read_is_stale() {
+    let mut model = divided("register/lab-ap", 0);
+    for (client, label) in [(0, "Write x=101"), (1, "Read x")] {
+        choose(&mut model, client, label);
+        play(&mut model, 300);
+    }
+    let (run, scene) = (model.session().run(), model.session().scene(StageSize::default()));
+    let name = node_picture::client(run, &scene, NodeId::client(1)).accessible;
+    assert!(name.contains("stale") && !name.contains('✓'), "{name}");
 }
 
 #[test]

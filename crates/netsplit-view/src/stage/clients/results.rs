@@ -146,6 +146,13 @@ fn is_gone(run: &dyn Run, write: &OpRow) -> bool {
         && fates(run, &|row| row.invoked == write.invoked).iter().any(|(_, fate)| fate.is_gone())
 }
 
+/// What the stage says of a request that was answered, but not as it should be: `read x: stale A`.
+pub(in crate::stage) fn objection(run: &dyn Run, row: &OpRow) -> Option<String> {
+    let is_answered = matches!(row.returned_by(run.step()), Some((_, Outcome::Ok(_) | Outcome::Many(_))));
+    let (_, result, answer) = is_answered.then(|| words(run, row))?;
+    (answer != Answer::Done).then(|| [&asked(&row.operation), ": ", &result].concat())
+}
+
 /// An operation with its verb: `write x=A`.
 pub fn asked(operation: &Operation) -> String {
     let short = format::operation(operation);

@@ -434,7 +434,10 @@ pub fn client(run: &dyn Run, scene: &Scene, id: NodeId) -> ClientPicture {
     let (operation, answer) = last.map_or_else(Default::default, |row| operation_line(run, row, run.step()));
     let accessible = match answer {
         Answer::Idle => say!("{id}, client, no requests yet", id),
-        _ => say!("{id}, client, {operation}", id, operation),
+        _ => {
+            let objection = last.and_then(|row| crate::stage::results::objection(run, row));
+            say!("{id}, client, {operation}", id, operation = objection.as_ref().unwrap_or(&operation))
+        }
     };
     // With more clients, the labels would overlap. The inspector still shows them.
     let room_for = if scene.size.width < crate::stage::words_place::NARROW { 4 } else { 12 };

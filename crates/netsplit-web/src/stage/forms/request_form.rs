@@ -6,10 +6,10 @@ use netsplit_sim::id::{NodeId, Topology};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
 use netsplit_view::format;
-use netsplit_view::stage::results;
 use netsplit_words::{say, word};
 use yew::prelude::{Callback, Html, html};
 
+use crate::state::by_hand;
 use crate::widgets::field::choice;
 
 /// The current state of the form.
@@ -92,7 +92,7 @@ impl RequestEntry {
             |nodes: &mut dyn Iterator<Item = NodeId>| nodes.map(|id| format!("{id:#}")).collect::<Vec<_>>();
         let clients = names(&mut self.asks.topology.clients());
         let shown = |operation: &Operation| {
-            let asked = results::asked(&Operation { replicas: None, ..*operation });
+            let asked = by_hand::label(&Operation { replicas: None, ..*operation });
             if operation.function == Function::Cas {
                 format!("{} {asked}", format::function(Function::Cas))
             } else {
