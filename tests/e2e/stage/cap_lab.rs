@@ -153,6 +153,29 @@ async fn a_click_on_an_operation_goes_to_its_answer_and_lights_what_served_it() 
 }
 
 #[tokio::test]
+async fn the_focus_follows_a_wall_that_the_keyboard_places_changes_and_removes() {
+    const WAITING: &str = "document.querySelector('.invitation')";
+    const STANDING: &str = "document.querySelector('.wall[tabindex]')";
+    tell("cap-lab-focus", async |story| {
+        let page = story.open("#scenario=register/lab-cp").await;
+        let enter_leads_to = async |element| {
+            page.keys(&["Enter"]).await;
+            page.until(element, &format!("document.activeElement === {element}")).await;
+        };
+        page.until("a wall is offered", WAITING).await;
+        page.tab_to(WAITING).await;
+        for _ in 0..2 {
+            enter_leads_to(STANDING).await;
+            enter_leads_to("document.querySelector('.menu-item')").await;
+            enter_leads_to(STANDING).await;
+            page.tab_to("document.querySelector('.wall-remove')").await;
+            enter_leads_to(WAITING).await;
+        }
+    })
+    .await;
+}
+
+#[tokio::test]
 async fn the_history_with_its_witness_is_shown_in_both_themes_at_three_sizes() {
     tell("cap-lab-look", async |story| {
         let (page, _) = parted(story, "ap").await;

@@ -10,8 +10,8 @@ use netsplit_view::stage::logs::room;
 use netsplit_words::say;
 use web_sys::{FocusEvent, HtmlCanvasElement, HtmlElement, KeyboardEvent};
 use yew::prelude::{
-    Callback, Html, NodeRef, classes, component, hook, html, use_effect_with, use_force_update, use_memo,
-    use_mut_ref, use_node_ref, use_reducer_eq,
+    Callback, Html, NodeRef, classes, component, hook, html, use_effect, use_effect_with, use_force_update,
+    use_memo, use_mut_ref, use_node_ref, use_reducer_eq,
 };
 
 use super::draw::Layers;
@@ -127,10 +127,12 @@ fn use_focus_after_choice(controller: &StageController) {
 #[hook]
 fn use_focus_after_wall(controller: &StageController) {
     let wall = controller.picture.walls.last().map(|wall| wall.id);
-    // This is read before the render that removes the element.
-    let (root, has_focus) = (controller.root.clone(), dom::has_keyboard_focus(&controller.root));
-    use_effect_with(wall, move |wall| {
-        if has_focus && dom::is_focus_lost() {
+    let (root, before, had_focus) = (controller.root.clone(), use_mut_ref(|| wall), use_mut_ref(|| false));
+    // This is read before the render that removes the element. Another render may follow before the effect runs.
+    *had_focus.borrow_mut() |= dom::has_keyboard_focus(&root);
+    use_effect(move || {
+        let (has_changed, had_focus) = (before.replace(wall) != wall, had_focus.take());
+        if has_changed && had_focus && dom::is_focus_lost() {
             dom::focus(&root, wall.map_or(GripName::Palette(WallDirection::Both), GripName::Wall));
         }
     });

@@ -267,8 +267,8 @@ impl StageController {
 
     /// Runs a menu item's action.
     pub fn act(&self, action: MenuAction, at: Point) {
-        // The next line, or the choice of servers, goes on from the same place.
-        self.close(matches!(action, MenuAction::Write(_)));
+        // The keyboard goes on from the same place, unless the action opens something that takes the focus.
+        self.close(true);
         match action {
             MenuAction::Write(offer) => self.send(Msg::Sequence(SequenceChange::Offer(offer))),
             MenuAction::View(action) => self.act_on_view(action, at),
