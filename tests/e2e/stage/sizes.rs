@@ -10,10 +10,11 @@ const LABS: [&str; 3] = ["register/lab-cp", "quorum-replication/lab-cassandra", 
 const SIZES: [(u32, u32); 7] =
     [(320, 400), (375, 553), (480, 480), (640, 340), (844, 390), (700, 450), (900, 562)];
 
-/// What a lab needs and a finger cannot reach, and words that are cut off.
+/// What a lab needs and a finger cannot reach, and buttons and words that are cut off.
 const MISSING: &str = "[
   ...['.invitation', '.lab button, .lab select', '.outcome', '.play', '.node-face']
     .filter((selector) => !all(selector)[0] || !all(selector).every(spot)),
+  ...all('.bar > *').filter((item) => item.getBoundingClientRect().right > innerWidth).map(nameOf),
   ...all('.stage-say p, .outcome b').filter((text) => text.scrollHeight > text.clientHeight + 2).map(nameOf),
   ...small_targets(44), ...overflowing()]";
 
