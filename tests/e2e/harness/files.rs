@@ -33,7 +33,7 @@ pub(crate) async fn saved_by(page: &Page, button: &str) -> Saved {
     let saved = page
         .script_later(
             "const [{ name, blob }] = saved;
-             blob.text().then((text) => arguments[0]({ name, kind: blob.type, text: /text|svg|json|edn/.test(blob.type) ? text : '' }));",
+             blob.text().then((text) => arguments[0]({ name, kind: blob.type, text: /text|svg|json|edn|octet-stream/.test(blob.type) ? text : '' }));",
         )
         .await;
     let part = |name: &str| saved[name].as_str().expect("text").to_owned();

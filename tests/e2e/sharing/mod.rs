@@ -10,4 +10,5 @@ mod import;
 mod local_links;
 mod opening;
 mod pictures;
+mod questions;
 pub(crate) mod small_figures;

@@ -4,13 +4,15 @@ use netsplit_words::say;
 use yew::prelude::{Callback, Html, MouseEvent, html};
 
 use crate::files::save;
+use crate::state::model::Model;
+use crate::state::model::sequence::StudentsCopy;
 use crate::state::stage_contract::AppHandle;
 use crate::widgets::button::{ButtonStyle, button};
 
-/// The run as a file.
-pub(super) fn draw(app: &AppHandle) -> Html {
-    if let Some(text) = app.read(|model| Some(model.sequence()?.text().to_owned())) {
-        return of_sequence(app, text);
+/// The run as a file, or the students' copy of a question.
+pub(super) fn draw(app: &AppHandle, copy: Option<&StudentsCopy>) -> Html {
+    if let Some(file) = app.read(|model| SequenceFile::of(model, copy)) {
+        return file.draw(app);
     }
     html! {
         <>
@@ -25,16 +27,43 @@ pub(super) fn draw(app: &AppHandle) -> Html {
     }
 }
 
-fn of_sequence(app: &AppHandle, text: String) -> Html {
-    let name = app.read(|model| file_name(model.title())).replace(".json", ".netsplit");
-    let app = app.clone();
-    // For `text/plain`, phones add their own ending to the name.
-    let save = Callback::from(move |_| save::text(&app, &name, &text, "application/octet-stream"));
-    html! {
-        <>
-            <p>{ say!("The file holds the lines as plain text. Drop it on this page, or pass it to the command-line program.") }</p>
-            { button(ButtonStyle::Framed, say!("Download as a file"), save) }
-        </>
+struct SequenceFile {
+    name: String,
+    text: String,
+    /// For a question, says whether the file has the answers.
+    remark: Option<&'static str>,
+}
+
+impl SequenceFile {
+    fn of(model: &Model, copy: Option<&StudentsCopy>) -> Option<Self> {
+        let sequence = model.sequence()?;
+        let (title, text, ending, remark) = match copy {
+            // The author's title may state the answer.
+            Some(StudentsCopy { title, text, .. }) => {
+                let remark =
+                    say!("This file is for students. It opens the question, and holds none of the answers.");
+                (&**title, &**text, ".netsplit", Some(remark))
+            }
+            None if sequence.draft().show().is_question => {
+                let remark = say!("This file is your own text, with the answers.");
+                (model.title(), sequence.text(), "-with-answers.netsplit", Some(remark))
+            }
+            None => (model.title(), sequence.text(), ".netsplit", None),
+        };
+        Some(Self { name: file_name(title).replace(".json", ending), text: text.to_owned(), remark })
+    }
+
+    fn draw(self, app: &AppHandle) -> Html {
+        let (Self { name, text, remark }, app) = (self, app.clone());
+        // For `text/plain`, phones add their own ending to the name.
+        let save = Callback::from(move |_| save::text(&app, &name, &text, "application/octet-stream"));
+        html! {
+            <>
+                if let Some(remark) = remark { <p>{ remark }</p> }
+                <p>{ say!("The file holds the lines as plain text. Drop it on this page, or pass it to the command-line program.") }</p>
+                { button(ButtonStyle::Framed, say!("Download as a file"), save) }
+            </>
+        }
     }
 }
 

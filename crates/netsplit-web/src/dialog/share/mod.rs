@@ -45,7 +45,7 @@ pub(super) struct Sharing {
 pub(super) enum SharingMsg {
     /// Shows another section.
     Show(Section),
-    /// Sets whether the link of a question has its answers.
+    /// Sets whether a question is shared with its answers.
     WithAnswers(bool),
 }
 
@@ -139,9 +139,9 @@ impl Section {
         }
     }
 
-    /// Whether it hands out the link.
-    fn has_link(self) -> bool {
-        matches!(self, Self::Link | Self::Qr | Self::Embed)
+    /// Whether it hands out the text of a sequence.
+    fn has_text(self) -> bool {
+        matches!(self, Self::Link | Self::Qr | Self::Embed | Self::File)
     }
 
     fn draw(self, app: &AppHandle, fragment: &str, copy: Option<&StudentsCopy>) -> Option<Html> {
@@ -155,7 +155,7 @@ impl Section {
             Self::Scorm => (need(&GRADING)?.scorm_tab)(app),
             Self::Picture => (need(&ANALYSIS)?.picture_tab)(app, fragment),
             Self::Trace => (need(&ANALYSIS)?.trace_tab)(app),
-            Self::File => file::draw(app),
+            Self::File => file::draw(app, copy),
             Self::Exercise => {
                 html! { <ExerciseSection app={app.clone()} revision={app.read(Model::revision)} /> }
             }
@@ -206,7 +206,7 @@ impl Component for Sharing {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let app = &ctx.props().app;
-        let copy = self.students_copy.as_ref().filter(|_| self.shown.has_link());
+        let copy = self.students_copy.as_ref().filter(|_| self.shown.has_text());
         let has_choice =
             copy.is_some() && app.read(|model| model.sequence().is_some_and(OpenSequence::offers_answers));
         let content = match copy.filter(|_| !self.with_answers).map(Result::as_ref).transpose() {

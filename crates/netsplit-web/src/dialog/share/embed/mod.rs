@@ -59,7 +59,7 @@ impl Component for Embedding {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let EmbedProps { app, fragment, copy } = ctx.props();
         let (title, start) = match copy.clone() {
-            Some(StudentsCopy { title, fragment }) => (title, fragment),
+            Some(StudentsCopy { title, fragment, .. }) => (title, fragment),
             None => app.read(|model| (model.title().to_owned(), model.fragment(&Default::default()))),
         };
         let page = address::page();

@@ -130,6 +130,8 @@ impl Model {
 /// A question without its answers, ready to be shared.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StudentsCopy {
+    /// Its lines.
+    pub text: String,
     /// The fragment that opens it.
     pub fragment: String,
     /// Its title, which is the author's only if that asks something.
@@ -144,6 +146,7 @@ pub(crate) fn refused(refusal: &Mistake) -> String {
 impl OpenSequence {
     fn students_copy(&self) -> Option<Result<StudentsCopy, String>> {
         let copy = |question: Draft| StudentsCopy {
+            text: question.text().to_owned(),
             fragment: link::fragment(question.text(), None),
             title: question.title().unwrap_or(say!("Question")).to_owned(),
         };
