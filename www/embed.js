@@ -245,6 +245,20 @@
     labs.forEach((lab) => source && source === lab.frame?.contentWindow && data && lab.hear(data, origin));
   });
 
+  // ---- Students' work ---------------------------------------------------------------------------------------
+
+  // Safari empties the storage of a frame from another site when it quits, so labs keep their work in the host's.
+  function siteStorage() {
+    try {
+      return top?.localStorage;
+    } catch {
+      // Storage is blocked, or the host is itself inside another site. A lab that is lent nothing tells its student.
+      return undefined;
+    }
+  }
+
+  addEventListener('storage', ({ key }) => labs.forEach((lab) => key && lab.lend(key)));
+
   // ---- Actions in the host's text ---------------------------------------------------------------------------
 
   /** @type {(element: Element, type: string, detail: { text?: string }) => void} */
@@ -383,9 +397,39 @@
       await this.ready;
       return new Promise((resolve, reject) => {
         this.#calls.set(++lastCall, { resolve, reject });
-        const message = { netsplit: 1, id: lastCall, type, ...given };
-        this.frame.contentWindow.postMessage(message, this.#targetOrigin);
+        this.#post({ netsplit: 1, id: lastCall, type, ...given });
       });
+    }
+
+    /** @param {object} message */
+    #post(message) { this.frame.contentWindow.postMessage(message, this.#targetOrigin); }
+
+    // ---- The host's storage: a frame gets only the items that its own origin has stored -----------------------
+
+    get #prefix() { return `netsplit-lab ${this.#targetOrigin} `; }
+    get #storage() { return this.#targetOrigin.startsWith('http') ? siteStorage() : undefined; }
+
+    /** @param {string} [changed] The key of the one item to send. By default, the frame gets all of them. */
+    lend(changed) {
+      const storage = this.#storage;
+      if (!storage) return;
+      const keys = (changed ? [changed] : Object.keys(storage)).filter((key) => key.startsWith(this.#prefix));
+      const items = Object.fromEntries(keys.map((key) => [key.slice(this.#prefix.length), storage.getItem(key)]));
+      this.#post({ subject: 'netsplit.items', items });
+    }
+
+    /** @param {{ key: string, text: string | null }} item */
+    #store({ key, text }) {
+      let isFull = false;
+      try {
+        if (text === null) this.#storage?.removeItem(this.#prefix + key);
+        else this.#storage?.setItem(this.#prefix + key, text);
+        // The event `storage` reaches only other windows.
+        labs.forEach((lab) => lab !== this && lab.lend(this.#prefix + key));
+      } catch {
+        isFull = true;
+      }
+      this.#post({ subject: 'netsplit.items', isFull });
     }
 
     // ---- The frame ------------------------------------------------------------------------------------------
@@ -418,6 +462,7 @@
       this.#calls.forEach(({ reject }) => reject(new Error('the lab was taken away')));
       this.#calls.clear();
       this.frame = this.settle = null;
+      this.#targetOrigin = '';
       this.#resumes = false;
       this.#text = this.#givenText();
       this.#isLost = this.#hasLostText();
@@ -503,6 +548,7 @@
     hear(message, origin) {
       if (message.subject === 'lti.frameResize' && message.height > 0) this.#grow(message.height);
       if (message.subject === 'netsplit.shown') this.#show(message.live);
+      if (message.subject === 'netsplit.store' && origin === this.#targetOrigin) this.#store(message);
       if (message.netsplit !== 1) return;
       if (message.type === 'answer') return this.#answer(message);
       if (message.type === 'ready') this.#begin(origin);
@@ -536,6 +582,7 @@
     #begin(origin) {
       // The origin of a file or a sandbox is opaque, and no address can name it.
       this.#targetOrigin = /^(null$|file:)/.test(origin) ? '*' : origin;
+      this.lend();
       clearTimeout(this.timer);
       this.#box.className = 'live';
       this.#box.querySelector('a')?.remove();

@@ -86,7 +86,7 @@ parts! {
         apply: fn(&mut Model, Msg) -> Result<Effects, Missing> = Model::apply_any,
         fragment: fn(&Model, &Position) -> String = Model::fragment,
         code_in_editor: fn(&Model) -> Option<String> = Model::code_in_editor,
-        keep_protocol: fn(&mut Model, &dyn Storage, &str) = drafts::keep,
+        keep_protocol: fn(&App, &str) = App::keep_protocol,
         keep_sequence: fn(&mut Model, &dyn Storage, &str) = drafts::keep_sequence,
         read_file: fn(&AppHandle, web_sys::File) = files::opening::read_file,
         serve_host: fn(&mut App, &Scope<App>) = App::serve_host,
@@ -180,8 +180,11 @@ parts! {
 
     /// Keeping the user's work. A lesson or a run is shown before this arrives, and stored work is merged in then.
     WORK: Work = work in dialogs {
-        keep: fn(&mut Model, &dyn Storage, bool) -> Effects = Model::keep_work,
-        keep_branches: fn(&mut Model, &dyn Storage) = Model::keep_branches,
+        keep: fn(&mut App, bool) = App::keep_work,
+        own_tab: fn(&AppHandle, &Model) -> Option<Html> = crate::embed::own_tab::offer,
+        offer_file: fn(&mut Model) = Model::offer_work_file,
+        save: fn(&AppHandle) = files::save::work,
+        open_file: fn(&mut Model, &str) -> Result<Effects, Missing> = Model::open_work_file,
         restore: fn(&mut Model, &str, bool) -> Effects = Model::restore_work,
         merge: fn(&mut Model, &str, &str) -> Effects = Model::merge_work,
         pack: fn(&mut Model) -> Option<String> = Model::pack_work,

@@ -35,7 +35,7 @@ const WAYS_IN: [(&str, &[&str], usize); 11] = [
 const MOST_MODULES: usize = 95;
 /// The script that other pages load to embed this one, and its budget in bytes with gzip, which every host supports.
 const EMBED: &str = "embed.js";
-const EMBED_BUDGET: usize = 7_500;
+const EMBED_BUDGET: usize = 8_000;
 /// The scripts of an article with small figures, the splits of their protocols, and the budgets with brotli.
 const FIGURE_SCRIPTS: [&str; 3] = [EMBED, "embed/figures.js", "embed/player.js"];
 const FIGURE_PROTOCOLS: [&str; 3] = ["register", "quorums", "raft"];
@@ -228,7 +228,7 @@ mod tests {
         for (first, register) in [(first + 1, register), (first, register + 1)] {
             assert!(checked(first, register, 0).unwrap_err().starts_with("over budget: CAP lab."));
         }
-        assert!(checked(0, 0, EMBED_BUDGET + 1).unwrap_err().contains("embed.js is 7501 bytes"));
+        assert!(checked(0, 0, EMBED_BUDGET + 1).unwrap_err().contains("embed.js is 8001 bytes"));
     }
 
     #[test]

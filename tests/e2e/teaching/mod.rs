@@ -6,6 +6,7 @@ mod essay;
 mod exercise;
 mod gallery;
 mod grading;
+mod kept_work;
 mod lesson;
 mod lesson_article;
 mod lesson_instructions;

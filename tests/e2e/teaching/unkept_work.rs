@@ -33,6 +33,7 @@ async fn a_frame_without_storage_says_so_before_any_work() {
         let blocked = json!({ "profile": { "default_content_setting_values": { "cookies": 2 } } });
         let page = story.fresh_with(blocked).await;
         visit_framed_lesson(&page).await;
+        press(&page, "button(/^Work here anyway$/)").await;
         until_warned(&page, "does not keep your work").await;
         press(&page, "button(/^Answer sheet…$/)").await;
         page.until("the sheet is offered", "field(/^Your name or id/)").await;

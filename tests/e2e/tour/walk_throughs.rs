@@ -152,6 +152,9 @@ async fn a_teacher_takes_grades_and_copies_a_lesson() {
     tell("for-teachers", async |story| {
         let reader @ Reader { page, .. } = &Reader::of(TEACHERS, story).await;
         drag_files(page, "drop", &[LESSON]).await;
+        page.click("field(/^Each student gets their own run/)").await;
+        page.type_text("Ada").await;
+        reader.press("Begin").await;
         page.click("all('.choice label')[1]").await;
         screenshot(page, "lesson.png").await;
         reader.press("Run it").await;
@@ -162,8 +165,6 @@ async fn a_teacher_takes_grades_and_copies_a_lesson() {
         page.until("the goal is met", "all('.goal.met').length").await;
         page.pause().await;
         reader.press("Answer sheet…").await;
-        page.click("field(/^Your name or id/)").await;
-        page.type_text("Ada").await;
         let sheet = saved_by(page, &reader.find("Save the answer sheet").await).await;
 
         reader.close_dialog().await;

@@ -11,6 +11,7 @@ pub mod panic_hook;
 pub mod size;
 pub mod slices;
 mod storage;
+pub(crate) mod storage_policy;
 pub(crate) mod window;
 pub(crate) mod zip;
 

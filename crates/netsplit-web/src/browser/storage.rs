@@ -24,6 +24,11 @@ pub(crate) const TAB_STORAGE: WebStorage = WebStorage(Window::session_storage);
 pub(crate) struct WebStorage(fn(&Window) -> Result<Option<web_sys::Storage>, JsValue>);
 
 impl WebStorage {
+    /// Whether the page may use it.
+    pub(crate) fn is_allowed(&self) -> bool {
+        self.open().is_some()
+    }
+
     /// Sandboxes and privacy settings deny access.
     fn open(&self) -> Option<web_sys::Storage> {
         (self.0)(&web_sys::window()?).ok().flatten()

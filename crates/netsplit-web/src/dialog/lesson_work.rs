@@ -73,6 +73,12 @@ pub(super) fn start_again(app: &AppHandle) -> Html {
         <>
             <p>{ say!("This deletes your answers and the goals that you met. You can predict again, but your answer \
                        sheet keeps each first attempt.") }</p>
+            if !app.read(|model| model.options().scorm) {
+                <p>
+                    { say!("Not your answers?") }{ " " }
+                    { button(ButtonStyle::Framed, say!("Begin as someone else"), app.sends(Msg::Lesson(LessonChange::SomeoneElse))) }
+                </p>
+            }
             <div class="row">
                 { button(ButtonStyle::Framed, say!("Keep my work"), app.sends(Msg::CloseDialog)) }
                 { button(ButtonStyle::Primary, say!("Delete and start again"), app.sends(Msg::Lesson(LessonChange::StartAgain))) }

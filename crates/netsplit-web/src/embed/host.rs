@@ -6,7 +6,10 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, Window};
 
 use super::host_event::HostEvent;
-use super::host_request::{self, HostRequest};
+use super::host_request;
+use super::host_session::HostSessionEvent;
+use super::lent_storage::Surroundings;
+use crate::browser::{LOCAL_STORAGE, Storage, storage_policy};
 
 /// The host page.
 pub struct Host {
@@ -34,10 +37,14 @@ impl Host {
     }
 
     /// Sends one message. Unlike `tell`, it does not pull the code of all events into the main module.
-    pub(super) fn post(&self, message: &serde_json::Value) {
+    pub(super) fn post(&self, message: &Value) {
+        self.post_to(message, "*");
+    }
+
+    fn post_to(&self, message: &Value, origin: &str) {
         if let Ok(message) = JSON::parse(&message.to_string()) {
             // Failure means that the host is gone, so there is nothing to do.
-            let _sent = self.window.post_message(&message, "*");
+            let _sent = self.window.post_message(&message, origin);
         }
     }
 
@@ -48,9 +55,29 @@ impl Host {
     }
 }
 
-/// Parses a message from the parent window into a request.
-pub fn heard(event: &MessageEvent) -> Option<HostRequest> {
-    host_request::read(&message_of(event)?)
+impl Surroundings for Host {
+    fn own_storage(&self) -> &dyn Storage {
+        &LOCAL_STORAGE
+    }
+
+    fn is_partitioned(&self) -> bool {
+        storage_policy::is_cross_site()
+    }
+
+    fn send(&self, message: &Value, origin: &str) {
+        self.post_to(message, origin);
+    }
+}
+
+/// What a message from the parent window means for the session.
+pub fn heard(event: &MessageEvent) -> Option<HostSessionEvent> {
+    let message = message_of(event)?;
+    if message["subject"] != "netsplit.items" {
+        return host_request::read(&message).map(HostSessionEvent::Heard);
+    }
+    // Work is sent only to an origin that can be named.
+    let origin = event.origin();
+    origin.starts_with("http").then_some(HostSessionEvent::Lent { message, origin })
 }
 
 /// The content of a message, if it comes from the parent window.

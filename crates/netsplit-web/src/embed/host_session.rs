@@ -23,6 +23,13 @@ use crate::state::msg::Msg;
 pub enum HostSessionEvent {
     /// The host sent a request.
     Heard(HostRequest),
+    /// The host sent items of the storage that it lends.
+    Lent {
+        /// The message `netsplit.items`.
+        message: serde_json::Value,
+        /// The host's origin.
+        origin: String,
+    },
     /// Whether the page is on the screen.
     Seen(bool),
     /// The page has this height in pixels.

@@ -30,8 +30,7 @@ pub(crate) fn open(app: &AppHandle) {
 fn origin_of_host() -> Option<String> {
     let window = web_sys::window().filter(|_| browser::is_framed())?;
     let own = window.origin();
-    // Only a host of the same origin shows its frame.
-    if window.frame_element().is_ok_and(|frame| frame.is_some()) {
+    if browser::storage_policy::has_origin_of_host() {
         return Some(own);
     }
     // After a reload, the referrer may be this page.

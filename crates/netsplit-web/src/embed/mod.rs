@@ -6,6 +6,7 @@
 //! | executing commands, and the resulting state | [`run_command`](mod@run_command), [`state`](mod@state), [`reported_state`] |
 //! | the host window, visibility in it, returning the focus to it | [`host`], [`observers`], [`keyboard_exit`] |
 //! | the score and the work that the host keeps | [`progress`] |
+//! | the storage that `embed.js` lends, and the way out of a frame that keeps nothing | [`lent_storage`], `own_tab` |
 //! | keys that the host may want | [`keys`] |
 //! | the session that ties these together | [`host_session`] |
 //! | a scenario embedded in the page itself | [`inline`] |
@@ -18,9 +19,11 @@ pub mod host_session;
 pub mod inline;
 pub mod keyboard_exit;
 pub mod keys;
+pub mod lent_storage;
 pub(crate) mod linked_file;
 pub mod observers;
 pub(crate) mod overlay;
+pub(crate) mod own_tab;
 pub mod progress;
 pub mod reported_state;
 pub mod run_command;

@@ -13,6 +13,7 @@ use netsplit_view::picture::caption;
 use netsplit_words::say;
 
 use super::bring;
+use crate::state::model::teaching::work_file::is_work_file;
 use crate::state::msg::{Dialog, Msg, Origin, ReadFile};
 
 /// The message that opens a text. Unrecognised input gives a warning and leaves the page unchanged.
@@ -20,6 +21,9 @@ pub fn asked(name: Option<&str>, text: &str) -> Result<Msg, Missing> {
     // Cleaning is for data, and would change prose and its line numbers.
     if is_lesson(text) {
         return Ok(Msg::OpenDocument { text: text.to_owned(), fragment: "#".to_owned() });
+    }
+    if is_work_file(text) {
+        return Ok(Msg::OpenWork(text.to_owned()));
     }
     if is_class(name, text) {
         let file = ReadFile { name: name.unwrap_or_default().to_owned(), text: Ok(text.to_owned()) };

@@ -6,6 +6,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
 
 use crate::browser;
+use crate::state::model::Model;
 use crate::state::msg::{Dialog, Msg};
 use crate::state::stage_contract::AppHandle;
 
@@ -20,6 +21,13 @@ pub fn blob(text: &str, kind: &str) -> Result<Blob, JsValue> {
 pub fn text(app: &AppHandle, name: &str, text: &str, kind: &str) {
     if blob(text, kind).and_then(|blob| offer(name, &blob)).is_err() || browser::is_framed() {
         app.send(Msg::OpenDialog(Dialog::Unsaved { name: name.to_owned(), text: Some(text.to_owned()) }));
+    }
+}
+
+/// Offers the unfinished work on a lesson or an exercise as a download.
+pub(crate) fn work(app: &AppHandle) {
+    if let Some(file) = app.read(Model::offered_work_file) {
+        text(app, &file.name, &file.text, "application/json");
     }
 }
 

@@ -141,7 +141,7 @@ impl StoredDrafts {
 /// Stores the protocol in the editor, whose script was `before` until the last edit.
 pub fn keep(model: &mut Model, storage: &dyn Storage, before: &str) {
     if let Some(edited) = StoredDraft::of(model) {
-        model.note_stored(store(storage, PROTOCOLS, before, edited));
+        model.note_draft(store(storage, PROTOCOLS, before, edited));
     }
 }
 
@@ -150,7 +150,7 @@ pub(crate) fn keep_sequence(model: &mut Model, storage: &dyn Storage, before: &s
     if model.sequence().is_some_and(|sequence| sequence.text() != before)
         && let Some(edited) = StoredDraft::of_sequence(model)
     {
-        model.note_stored(store(storage, SEQUENCES, before, edited));
+        model.note_draft(store(storage, SEQUENCES, before, edited));
     }
 }
 

@@ -120,6 +120,12 @@ pub enum Msg {
     RestoreDraft(String),
     /// A solution has passed the checks of its exercise.
     Solved(Solution),
+    /// Goes on with the work in this file.
+    OpenWork(String),
+    /// The browser has refused to make its storage persistent.
+    MayEvict,
+    /// The student works in a frame although it does not keep the work.
+    StayInFrame,
     /// Restarts the run with this many servers.
     Servers(u16),
     /// Reruns up to the same moment with other regions, clients or similar settings.

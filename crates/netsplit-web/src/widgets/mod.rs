@@ -14,3 +14,4 @@ pub mod notices;
 pub(crate) mod placed;
 pub mod popover;
 pub mod tone;
+pub(crate) mod work_file;

@@ -110,6 +110,7 @@ fn offered(app: &AppHandle, offer: Offer) -> Html {
             let item = app.read(|model| model.ui().last_sites.clone());
             (say!("Back to the table"), app.sends(Msg::OpenDialog(Dialog::Sites(item))))
         }
+        Offer::SaveWork => super::work_file::action(app),
         Offer::Renew => (say!("Reload"), renews(app)),
     };
     button(ButtonStyle::Framed, words, onclick)

@@ -146,7 +146,11 @@ fn our_lessons_keep_their_digests_in_every_language() {
 #[test]
 fn a_name_on_a_sheet_does_not_change_its_seed() {
     let text = EXAMPLE.replace("level =", "personal = true\nlevel =");
-    let sheet = handed_in(&link_to(&text), "Ada", cause_an_election);
+    // Only a package whose platform has no id opens a personal lesson without one.
+    let mut model = opened(&link_to(&text), "?embed=1&scorm=1", true);
+    cause_an_election(&mut model);
+    change(&mut model, LessonChange::Sign("Ada".to_owned()));
+    let sheet = file("Cem_4711.md", &sheet_of(&model));
     assert!(marks(&[&text], &[sheet])[0].starts_with("Ada,Ada,,1,1,"));
 }
 

@@ -367,6 +367,20 @@ fn released_work_opens_with_its_own_seed_before_and_after_an_id_is_entered() {
 }
 
 #[test]
+fn released_work_without_an_id_can_be_continued() {
+    let stored = include_str!("../../../../tests/saved_work/65e1c6b/storage.json");
+    let browser = Browser { items: serde_json::from_str(stored).expect("it is JSON"), ..Browser::default() };
+    let mut tab = browser.open(&link_to(PERSONAL));
+    let ids = Vec::from_iter(learning(&tab).saved_students().into_iter().map(|student| student.id));
+    assert!(tab.asks_for_student() && ids == ["", "ada"], "{ids:?}");
+    browser.send(&mut tab, Msg::Lesson(LessonChange::Student(String::new())));
+    assert_eq!(
+        (tab.asks_for_student(), learning(&tab).student(), learning(&tab).points()),
+        (false, None, (2, 2))
+    );
+}
+
+#[test]
 fn released_work_opens_under_a_corrected_title() {
     let stored = include_str!("../../../../tests/saved_work/65e1c6b/storage.json");
     let browser = Browser { items: serde_json::from_str(stored).expect("it is JSON"), ..Browser::default() };

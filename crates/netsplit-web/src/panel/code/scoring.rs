@@ -18,6 +18,7 @@ use crate::state::msg::Msg;
 use crate::state::search::job::found_run;
 use crate::state::stage_contract::AppHandle;
 use crate::widgets::button::{ButtonStyle, button};
+use crate::widgets::work_file;
 use crate::workers::driver::drive;
 use crate::workers::solution::SolutionJob;
 
@@ -58,7 +59,7 @@ pub(super) fn draw(
         is_embedded,
         is_checking,
     };
-    Some(html! { <Scoring {key} ..props /> })
+    Some(html! { <><Scoring {key} ..props />{ work_file::offer(app) }</> })
 }
 
 #[component]

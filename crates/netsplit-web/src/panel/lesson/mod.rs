@@ -15,4 +15,4 @@ pub mod panel;
 mod prose;
 pub mod sheet;
 mod stored;
-mod student_id;
+mod student;

@@ -8,7 +8,7 @@ use yew::prelude::{
     Html, NodeRef, Properties, classes, component, html, use_effect_with, use_mut_ref, use_node_ref,
 };
 
-use super::{prose, stored, student_id};
+use super::{prose, stored, student};
 use crate::browser::{self, address};
 use crate::state::model::Model;
 use crate::state::model::teaching::change::{LessonChange, LessonEdit, Spot};
@@ -16,6 +16,7 @@ use crate::state::model::teaching::learning::Learning;
 use crate::state::msg::{Dialog, Frame, Msg};
 use crate::state::panel::Panel;
 use crate::state::stage_contract::AppHandle;
+use crate::widgets::work_file;
 
 /// Where there is room, this many pixels of the earlier text stay in view above a beat.
 const EARLIER_LINES: i32 = 72;
@@ -46,7 +47,10 @@ pub(crate) fn LessonPanel(props: &LessonProps) -> Html {
             browser::bring_into_view(&id(spot, "because"));
         }
     });
-    let place = props.app.read(|model| model.lesson().map(|learning| (learning.place(), learning.beats().1)));
+    let place = props.app.read(|model| {
+        let learning = model.lesson().filter(|_| !model.asks_for_student())?;
+        Some((learning.place(), learning.beats().1))
+    });
     let (app, is_editing) = (props.app.clone(), props.app.read(|model| model.lesson_draft().is_some()));
     use_effect_with((), move |()| {
         // The page was reloaded with the editor open.
@@ -58,9 +62,9 @@ pub(crate) fn LessonPanel(props: &LessonProps) -> Html {
     let is_stacked = props.app.read(|model| model.ui().frame == Frame::Stacked);
     use_effect_with(place, move |place| {
         let is_first = place.as_ref().is_none_or(|(_, beat)| *beat == 0);
-        let Some(target) = if is_first { targets.0 } else { targets.1 }.cast::<HtmlElement>() else { return };
         // Move the focus when the beat changes, but not when a lesson is first opened or edited.
         let turned = before.replace(Some(place.clone())).is_some_and(|before| before != *place);
+        let Some(target) = if is_first { targets.0 } else { targets.1 }.cast::<HtmlElement>() else { return };
         if turned && !is_editing {
             let _taken = target.focus();
         }
@@ -68,7 +72,8 @@ pub(crate) fn LessonPanel(props: &LessonProps) -> Html {
         scroll_panel(&target, if is_first { 0 } else { target.offset_top() - margin });
     });
     props.app.read(|model| match model.lesson() {
-        Some(learning) => draw(&props.app, learning, &heading, &current),
+        Some(learning) => student::question(&props.app, learning)
+            .unwrap_or_else(|| draw(&props.app, learning, &heading, &current)),
         None => Html::default(),
     })
 }
@@ -114,11 +119,12 @@ fn draw(app: &AppHandle, learning: &Learning, heading: &NodeRef, current: &NodeR
             <p class="soft lesson-where">{ where_one_is(learning) }</p>
             <h3 ref={heading} tabindex="-1">{ &part.title }</h3>
             { warning(app) }
-            { student_id::draw(app, learning) }
+            { student::doubt(app, learning) }
             if !learning.shows_its_run() { { elsewhere(app, step) } }
             { shown.collect::<Html>() }
             if (step + 1, beat + 1) == (lesson.steps.len(), beats.len()) { { ending(app, learning) } }
             { ways(app, learning) }
+            { work_file::offer(app) }
             { all_steps(app, learning) }
         </article>
     }

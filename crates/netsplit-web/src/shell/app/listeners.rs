@@ -96,8 +96,8 @@ impl Listeners {
     fn visit(&mut self, window: &Window, link: &Scope<App>) {
         let (hear, leave) = (link.clone(), link.clone());
         self.add(window, "message", move |event| {
-            if let Some(asked) = event.dyn_ref::<MessageEvent>().and_then(heard) {
-                hear.send_message(Wake::HostSession(HostSessionEvent::Heard(asked)));
+            if let Some(heard) = event.dyn_ref::<MessageEvent>().and_then(heard) {
+                hear.send_message(Wake::HostSession(heard));
             }
         });
         self.add(window, "pagehide", move |_| leave.send_message(Wake::HostSession(HostSessionEvent::Leave)));

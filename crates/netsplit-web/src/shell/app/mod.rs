@@ -2,6 +2,7 @@
 
 mod escape;
 mod hosting;
+mod keeping;
 mod listeners;
 mod pair;
 mod render;
@@ -18,9 +19,11 @@ use crate::browser::address::{self, AddressBar};
 use crate::browser::delayed_task::DelayedTask;
 use crate::browser::frame::{self, Again, FrameLoop};
 use crate::browser::frame_schedule::{Frame, FrameSchedule};
-use crate::browser::{self, LOCAL_STORAGE, TAB_STORAGE, language, loading};
+use crate::browser::{self, LOCAL_STORAGE, language, loading};
+use crate::embed::host::Host;
 use crate::embed::host_session::{HostSession, HostSessionEvent};
 use crate::embed::inline;
+use crate::embed::lent_storage::LentStorage;
 use crate::parts::{CONTROLS, WORK};
 use crate::state::layout::Layout;
 use crate::state::model::{self, Address, Effects, Model};
@@ -43,6 +46,8 @@ pub struct App {
     redraw: Redraw,
     said: Announcement,
     visit: Option<HostSession>,
+    /// The storage of the host, once it has lent it.
+    lent: Option<LentStorage<Host>>,
     /// Events that the host session has not handled yet.
     from_host: VecDeque<HostSessionEvent>,
     /// Link and URL updates that are pending because the part that writes them has not loaded.
@@ -125,6 +130,7 @@ impl Component for App {
                 }
             }),
             visit: None,
+            lent: None,
             from_host: VecDeque::new(),
             unwritten: Effects::default(),
             is_rendered: false,
@@ -159,7 +165,9 @@ impl Component for App {
             (controls.serve_host)(self, ctx.link());
         }
         // The host may just have turned out to keep nothing.
-        self.keep_work(has_storage_changed);
+        if let Ok(part) = WORK.get() {
+            (part.keep)(self, has_storage_changed);
+        }
         let layout = self.handle.read(Model::layout);
         if std::mem::replace(&mut self.layout, layout) != layout {
             style::apply(&layout);
@@ -255,19 +263,12 @@ impl App {
             self.handle.write(|model| (controls.keep_sequence)(model, &LOCAL_STORAGE, &old_text));
         }
         if let (Some(old_code), Ok(controls)) = (old_code, CONTROLS.get()) {
-            self.handle.write(|model| (controls.keep_protocol)(model, &LOCAL_STORAGE, &old_code));
+            (controls.keep_protocol)(self, &old_code);
         }
         if before.is_some() && before != self.handle.read(dialog) {
             // Close the dialog before it is removed, so that the focus returns to where it was.
             browser::close_dialog();
         }
-        self.perform(effects);
-    }
-
-    fn keep_work(&mut self, has_changed: bool) {
-        let Ok(part) = WORK.get() else { return };
-        self.handle.write(|model| (part.keep_branches)(model, &TAB_STORAGE));
-        let effects = self.handle.write(|model| (part.keep)(model, &LOCAL_STORAGE, has_changed));
         self.perform(effects);
     }
 

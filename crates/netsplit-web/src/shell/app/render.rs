@@ -8,7 +8,7 @@ use super::{App, pair, style};
 use crate::browser::frame_schedule::PartRevisions;
 use crate::browser::loading;
 use crate::panel::{Details, DetailsProps};
-use crate::parts::{LESSON_EDITOR, SEQUENCES};
+use crate::parts::{LESSON_EDITOR, SEQUENCES, WORK};
 use crate::shell::frame_buttons::frame_buttons;
 use crate::shell::header::header;
 use crate::stage::Palette;
@@ -32,6 +32,9 @@ impl App {
         let (ui, app, layout) = (model.ui(), &self.handle, &self.layout);
         if ui.is_blank {
             return html! { <>{ instead_of_run(app, ui) }{ self.spoken(ui) }{ dialog::open(app, ui) }</> };
+        }
+        if let Some(offer) = WORK.get().ok().and_then(|part| (part.own_tab)(app, model)) {
+            return html! { <>{ offer }{ self.spoken(ui) }{ dialog::open(app, ui) }</> };
         }
         let stage = self.stage_props(model);
         let has_panel =

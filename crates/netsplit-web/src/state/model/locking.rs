@@ -177,6 +177,7 @@ fn lock_of(msg: &Msg) -> Option<Lock> {
         Msg::Edit(_) | Msg::OpenDialog(Dialog::WallOfLine(_)) => Some(Lock::Script),
         Msg::Open(_, Origin::Inside)
         | Msg::OpenImported { .. }
+        | Msg::OpenWork(_)
         | Msg::LastSequence
         | Msg::OpenLab(_)
         | Msg::Servers(_)

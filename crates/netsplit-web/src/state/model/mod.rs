@@ -41,6 +41,8 @@ pub(crate) use opening::needs_to_start;
 pub use opening::{cold_start, needs_to_open};
 pub use predicting::Prediction;
 pub use sides::Sides;
+pub use storing::lifetime::FrameStorage;
+pub(crate) use storing::lifetime::eviction_note;
 pub use ui::{Draft, Ui};
 
 use netsplit_scenarios::gallery::labs::Lab;

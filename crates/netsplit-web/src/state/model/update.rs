@@ -7,7 +7,7 @@ use super::changing::no_wall;
 use super::teaching::change::LessonChange;
 use super::ui::diagram::{Bounds, DiagramChange};
 use super::{Effects, Model, NoticeTone, Ui};
-use crate::parts::{ANALYSIS, CONTROLS, DIALOGS, GOALS, LESSONS, MAP_EDITOR, SEQUENCES};
+use crate::parts::{ANALYSIS, CONTROLS, DIALOGS, GOALS, LESSONS, MAP_EDITOR, SEQUENCES, WORK};
 use crate::state::msg::Origin;
 use crate::state::msg::{Dialog, Msg, Panel, Popover, Selection};
 use crate::state::panel::Dock;
@@ -226,6 +226,9 @@ impl Model {
                 self.revision += 1;
                 Effects::default()
             }
+            Msg::OpenWork(text) => (WORK.get()?.open_file)(self, &text)?,
+            Msg::MayEvict => self.expect_eviction(),
+            Msg::StayInFrame => self.stay_in_frame(),
             Msg::RestoreDraft(text) => self.restore_draft(text),
             Msg::Servers(count) => self.set_servers(count),
             Msg::Lab(setting) => self.set_lab(&setting),

@@ -14,7 +14,10 @@ impl Msg {
 
     /// Whether it asks for something else than what is open.
     pub(crate) fn opens(&self) -> bool {
-        matches!(self, Self::Open(..) | Self::OpenDocument { .. } | Self::OpenImported { .. })
+        matches!(
+            self,
+            Self::Open(..) | Self::OpenDocument { .. } | Self::OpenImported { .. } | Self::OpenWork(_)
+        )
     }
 }
 

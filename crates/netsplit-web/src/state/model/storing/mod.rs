@@ -6,9 +6,12 @@
 //! | the latest draft of an exercise, and its passing solution | `exercise.rs` |
 //! | a reader's changes to an embedded sequence or script | `figure.rs` |
 //! | the branches of a run | here, and `session/stored.rs` |
+//!
+//! `lifetime.rs` knows for how long the browser keeps all this.
 
 mod exercise;
 mod figure;
+pub(super) mod lifetime;
 
 use netsplit_words::say;
 
@@ -30,6 +33,7 @@ pub(super) struct Storing {
     pub(super) last_sequence: Option<String>,
     /// Whether the last attempt to store failed.
     pub(super) has_failed: bool,
+    pub(super) lifetime: lifetime::Lifetime,
 }
 
 pub(super) fn refusal() -> &'static str {
@@ -42,14 +46,20 @@ impl Model {
     pub fn keep_work(&mut self, storage: &dyn Storage, has_changed: bool) -> Effects {
         self.recognise_lesson();
         if !self.keeps_in_browser() {
-            return Effects::default();
+            return self.take_in_file();
         }
         if self.storing.last_sequence.is_none() {
             let drafts = StoredDrafts::read(storage, SEQUENCES);
             self.storing.last_sequence =
                 Some(drafts.all().first().map(|it| it.code.clone()).unwrap_or_default());
         }
-        self.keep_lesson(storage, has_changed).and(self.keep_exercise(storage)).and(self.keep_figure(storage))
+        self.find_students(storage);
+        // A file only adds to the stored work, so it comes between reading that and storing the result.
+        let of_lesson = self
+            .keep_lesson(storage, has_changed)
+            .and(self.take_in_file())
+            .and(self.keep_lesson(storage, false));
+        of_lesson.and(self.keep_exercise(storage)).and(self.keep_figure(storage))
     }
 
     /// Stores the branches in the tab's own storage, or restores them. The address has only the one that is shown,

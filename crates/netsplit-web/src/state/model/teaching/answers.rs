@@ -70,8 +70,12 @@ pub struct Predicted {
 
 impl Learning {
     pub(super) fn storage_key(&self) -> String {
+        self.storage_key_of(self.student_id())
+    }
+
+    pub(super) fn storage_key_of(&self, student: &str) -> String {
         let version = self.keys.version.as_ref().map(|it| [".", it].concat()).unwrap_or_default();
-        [&*self.keys.lesson, &version, "/", self.student().map_or("", Student::id)].concat()
+        [&*self.keys.lesson, &version, "/", student].concat()
     }
 
     /// Decides the order of this student's choices, in every version of the lesson.
@@ -79,7 +83,7 @@ impl Learning {
         let title = &self.lesson().title;
         let is_ambiguous = self.own.is_some() && !own::is_whole_in_name(title);
         let suffix = if is_ambiguous { ["-", &key_of(&[title])].concat() } else { String::new() };
-        [&*self.keys.lesson, &suffix, "/", self.student().map_or("", Student::id)].concat()
+        [&*self.keys.lesson, &suffix, "/", self.student_id()].concat()
     }
 
     fn attempts(&self, spot: Spot) -> Option<&Attempts> {

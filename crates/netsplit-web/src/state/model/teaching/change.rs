@@ -23,8 +23,10 @@ pub enum LessonChange {
     StartAgain,
     /// The name or id for the answer sheet.
     Sign(String),
-    /// Opens the lesson for the student with this id. The work so far stays with the run that it was done on.
+    /// Opens the lesson for the student with this id or name. The work so far stays with the student who did it.
     Student(String),
+    /// Asks who is working, because the work that is shown is another student's.
+    SomeoneElse,
     /// An answer to a prediction.
     Choose(Spot, usize),
     /// Plays the run to reveal the outcome of a prediction.

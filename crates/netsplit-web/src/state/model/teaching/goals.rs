@@ -22,7 +22,7 @@ impl Model {
         let Some(learning) = &mut self.lesson else { return false };
         self.revision += u64::from(learning.check_work());
         self.tell_revealed();
-        if self.sequence().is_some_and(OpenSequence::shows_other_run) {
+        if self.asks_for_student() || self.sequence().is_some_and(OpenSequence::shows_other_run) {
             return false;
         }
         let Some(mut learning) = self.lesson.take() else { return false };

@@ -5,11 +5,12 @@ use std::collections::BTreeMap;
 use netsplit_scenarios::gallery::course_plan::Kind;
 use netsplit_words::say;
 
-use super::super::{Effects, Model, storing};
+use super::super::{Effects, FrameStorage, Model, storing};
 use super::learning::Learning;
 use super::not_kept::NotKept;
 use super::stored_work::{StoredWork, Unreadable};
 use super::work::{Work, WorkingCopy};
+use super::work_file::Imported;
 use crate::browser::Storage;
 use crate::parts::WORK;
 use crate::state::course_progress;
@@ -35,6 +36,7 @@ pub(crate) struct Keeping {
     left_out: Option<String>,
     /// The lessons that are not open, so that their work outlives them even without storage.
     closed: Vec<(String, WorkingCopy)>,
+    pub(super) imported: Option<Imported>,
 }
 
 impl Keeping {
@@ -84,7 +86,9 @@ impl Model {
             _ if self.keeping.is_newer => {
                 Some(say!("A newer version of this page stored your work, so this one cannot keep it."))
             }
-            _ if self.keeps_in_browser() => self.storing.has_failed.then(storing::refusal),
+            _ if self.keeps_in_browser() && self.storing.has_failed => Some(storing::refusal()),
+            _ if self.keeps_in_browser() => (self.storing.lifetime.frame == Some(FrameStorage::Fleeting))
+                .then(|| say!("This browser does not keep your work while Netsplit is inside another site.")),
             Some(Err(reason)) => Some(reason.in_a_course()),
             Some(Ok(())) | None => self.keeping.left_out.as_deref(),
         }
@@ -153,9 +157,24 @@ impl Model {
         if outcome == Err(NotKept::Unanswered) && self.keeping.outcome.is_some() {
             return;
         }
+        // A late answer must not get the host the work that was read in the meantime.
+        if self.reads_work_of_tabs() && self.holds_work() {
+            return;
+        }
         self.keeping.outcome = Some(outcome);
         self.keeping.has_host_kept |= outcome.is_ok();
         self.revision += 1;
+    }
+
+    /// Whether the work comes from a storage that also has what was done outside the host's pages.
+    fn reads_work_of_tabs(&self) -> bool {
+        self.keeps_in_browser() && self.storing.lifetime.frame == Some(FrameStorage::SharedWithTabs)
+    }
+
+    fn holds_work(&self) -> bool {
+        let mut copies =
+            self.keeping.closed.iter().map(|(_, copy)| copy).chain(self.lesson().map(|it| &it.work));
+        !self.solutions.is_empty() || copies.any(|it| !it.get().is_empty() || !it.get().signature.is_empty())
     }
 
     /// Takes in the work that the host has kept. If `resumes`, also returns to where the student was.
@@ -220,6 +239,9 @@ impl Model {
 
     /// The work for the host to keep; `None` if it should stay with what it has.
     pub(crate) fn pack_work(&mut self) -> Option<String> {
+        if self.reads_work_of_tabs() {
+            return None;
+        }
         self.recognise_lesson();
         let open = self.lesson.iter().map(|it| (it.storage_key(), it.work.get().clone()));
         let packed = if self.options.scorm {
@@ -251,7 +273,7 @@ impl Model {
 }
 
 /// The work on all lessons in this browser.
-fn all_work(storage: &dyn Storage) -> BTreeMap<String, Work> {
+pub(super) fn all_work(storage: &dyn Storage) -> BTreeMap<String, Work> {
     let items = storage.keys().into_iter().filter(|item| item.starts_with(ITEM));
     let readable = items.filter_map(|item| StoredWork::from_json(&storage.get(&item)?).ok());
     let mut all = BTreeMap::new();

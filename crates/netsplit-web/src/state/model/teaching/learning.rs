@@ -18,6 +18,7 @@ use netsplit_sim::time::SimTime;
 use super::answers::Keys;
 use super::change::{LessonChange, Spot};
 use super::goal_progress::Goals;
+use super::students::Attendance;
 use super::work::WorkingCopy;
 use crate::state::session::Session;
 use crate::state::wall_lines::with_wall_lines;
@@ -28,6 +29,7 @@ pub struct Learning {
     /// Its text, if it is a teacher's own.
     pub(crate) own: Option<Rc<OwnLesson>>,
     student: Option<Student>,
+    pub(super) attendance: Attendance,
     /// The step that is shown.
     pub(crate) step: usize,
     /// The step whose run is shown; `None` while the page shows another run.
@@ -65,6 +67,7 @@ impl Learning {
             lesson,
             own,
             student,
+            attendance: Attendance::default(),
             step: 0,
             shows: None,
             reached: BTreeMap::new(),

@@ -8,6 +8,8 @@
 //! | its goals: which are met, and the links that prove it | `goals`, [`goal_progress`] |
 //! | the user's position and answers | [`learning`], [`answers`] |
 //! | keeping the answers for the next visit | `work`, `stored_work`, `keeping`, `versions`, [`not_kept`] |
+//! | whose they are | [`students`] |
+//! | taking them along as a file | [`work_file`] |
 //! | showing them to the teacher in a platform | `interactions` |
 //! | opening and editing a teacher's own lesson | `own_lesson`, [`editing`] |
 //! | its commands and reported results | [`change`] |
@@ -25,8 +27,10 @@ pub(crate) mod own_lesson;
 mod predictions;
 mod steps;
 mod stored_work;
+pub mod students;
 mod versions;
 mod work;
+pub mod work_file;
 
 use std::rc::Rc;
 
@@ -46,6 +50,7 @@ use netsplit_words::say;
 use self::change::{GoalMet, LessonChange};
 use self::learning::Learning;
 use super::{Effects, Model, Ui};
+use crate::parts::WORK;
 use crate::state::msg::{Msg, Origin, Panel, Selection};
 use crate::state::options::Panels;
 use crate::state::stage_contract::Side;
@@ -172,6 +177,9 @@ impl Model {
         if let LessonChange::Open(place) = &change {
             needs::of_lesson(&place.name)?;
         }
+        if !self.admit(&change) {
+            return Ok(Effects::default());
+        }
         // A lesson is about the first of two runs.
         self.take_up(Side::First);
         if let Some(learning) = &mut self.lesson {
@@ -210,14 +218,8 @@ impl Model {
                 }
                 Effects::default()
             }
-            LessonChange::Student(id) => match self.lesson.as_ref().map(Learning::place) {
-                Some(place) => self.open_lesson(
-                    &place,
-                    Fragment { student: Some(id), ..Fragment::default() },
-                    Origin::Inside,
-                ),
-                None => Effects::default(),
-            },
+            LessonChange::Student(id) => self.go_on_as(&id),
+            LessonChange::SomeoneElse => self.ask_for_student(),
             LessonChange::StartAgain => {
                 self.lesson.iter_mut().for_each(Learning::start_again);
                 self.ui.dialog = None;
@@ -226,6 +228,7 @@ impl Model {
             LessonChange::Do(control) => self.control(control),
             LessonChange::Edit(edit) => self.edit_lesson(edit)?,
             LessonChange::Close => {
+                WORK.get().iter().for_each(|part| (part.offer_file)(self));
                 self.replace_lesson(None);
                 self.lesson_draft = None;
                 self.revision += 1;

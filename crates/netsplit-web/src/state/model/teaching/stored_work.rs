@@ -22,6 +22,9 @@ pub(super) struct StoredWork {
     pub(super) code: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) solution: Option<Solution>,
+    /// In a file: the fragment that opens the lesson or the exercise.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) link: Option<String>,
 }
 
 /// Why stored work cannot be read.
@@ -39,6 +42,10 @@ impl StoredWork {
     pub(super) fn with_exercise(self, draft: Option<String>, solution: Option<&Solution>) -> Self {
         let code = draft.filter(|draft| solution.is_none_or(|it| it.code != *draft));
         Self { code, solution: solution.cloned(), ..self }
+    }
+
+    pub(super) fn with_link(self, link: String) -> Self {
+        Self { link: Some(link), ..self }
     }
 
     pub(super) fn from_json(json: &str) -> Result<Self, Unreadable> {

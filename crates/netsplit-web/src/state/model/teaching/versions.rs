@@ -6,12 +6,11 @@ use std::collections::BTreeMap;
 
 use netsplit_scenarios::lesson::naming::key_of;
 use netsplit_scenarios::lesson::own;
-use netsplit_scenarios::lesson::student::Student;
 use netsplit_scenarios::link::fragment::parse_fragment;
 use serde::{Deserialize, Serialize};
 
 use super::learning::Learning;
-use super::work::Work;
+use super::work::{Work, add_missing};
 
 /// Beside a new title, one paragraph in this many may have changed.
 const PARAGRAPHS_PER_CORRECTION: usize = 8;
@@ -65,8 +64,18 @@ impl Learning {
     /// This student's work on this lesson, out of stored work by lesson and student. In a package, all of that was
     /// done in the same activity of a course.
     pub(super) fn work_in(&self, stored: &BTreeMap<String, Work>, is_package: bool) -> Option<Work> {
-        let ours = stored.get(&self.storage_key());
-        let later = self.latest_other_version(stored, is_package);
+        self.work_of(self.student_id(), stored, is_package)
+    }
+
+    /// The work on this lesson of the student with this id.
+    pub(super) fn work_of(
+        &self,
+        student: &str,
+        stored: &BTreeMap<String, Work>,
+        is_package: bool,
+    ) -> Option<Work> {
+        let ours = stored.get(&self.storage_key_of(student));
+        let later = self.latest_other_version(student, stored, is_package);
         let Some(other) = later.filter(|it| ours.is_none_or(|ours| it.generation > ours.generation)) else {
             return ours.cloned();
         };
@@ -79,9 +88,13 @@ impl Learning {
         Some(Work { generation, ..work })
     }
 
-    fn latest_other_version(&self, stored: &BTreeMap<String, Work>, is_package: bool) -> Option<Work> {
-        let (outline, own_key) = (self.outline()?, self.storage_key());
-        let student = self.student().map_or("", Student::id);
+    fn latest_other_version(
+        &self,
+        student: &str,
+        stored: &BTreeMap<String, Work>,
+        is_package: bool,
+    ) -> Option<Work> {
+        let (outline, own_key) = (self.outline()?, self.storage_key_of(student));
         let versions = stored.iter().filter(|(key, _)| **key != own_key).filter_map(|(key, work)| {
             let (lesson, _) = key.split_once('/').filter(|it| own::is_named_so(it.0) && it.1 == student)?;
             let has_title = lesson.starts_with(&self.keys.lesson);
@@ -117,17 +130,5 @@ impl Learning {
         let Some(place) = fragment.lesson.as_mut().filter(|place| place.name != *name) else { return link };
         place.name.clone_from(name);
         fragment.to_string()
-    }
-}
-
-fn add_missing<T>(
-    ours: &mut BTreeMap<String, T>,
-    other: BTreeMap<String, T>,
-    is_asked: &dyn Fn(&str) -> bool,
-) {
-    for (key, value) in other {
-        if is_asked(&key) && !ours.contains_key(&key) {
-            ours.insert(key, value);
-        }
     }
 }

@@ -62,6 +62,17 @@ impl Work {
         self.predictions.is_empty() && self.answers.is_empty() && self.proofs.is_empty()
     }
 
+    /// Adds what only the other work has.
+    pub(super) fn fill_from(&mut self, other: Self) {
+        if self.signature.is_empty() {
+            self.signature = other.signature;
+        }
+        self.answers.retain(|_, text| !text.is_empty());
+        add_missing(&mut self.predictions, other.predictions, &|_| true);
+        add_missing(&mut self.answers, other.answers, &|_| true);
+        add_missing(&mut self.proofs, other.proofs, &|_| true);
+    }
+
     /// Forgets everything but the name and the first attempts.
     pub(super) fn start_again(&mut self) {
         self.answers.clear();
@@ -143,6 +154,19 @@ fn merge<T: Clone + PartialEq>(
                 Some(value) => ours.insert(key.clone(), value.clone()),
                 None => ours.remove(key),
             };
+        }
+    }
+}
+
+/// Adds the entries that `ours` lacks, if their keys are asked for.
+pub(super) fn add_missing<T>(
+    ours: &mut BTreeMap<String, T>,
+    other: BTreeMap<String, T>,
+    is_asked: &dyn Fn(&str) -> bool,
+) {
+    for (key, value) in other {
+        if is_asked(&key) && !ours.contains_key(&key) {
+            ours.insert(key, value);
         }
     }
 }

@@ -46,6 +46,8 @@ pub enum Offer {
     Renew,
     /// Return to the table of sites.
     Sites,
+    /// Save the work on the lesson that was closed.
+    SaveWork,
 }
 
 /// Maximum number of notices kept; the oldest are evicted.
