@@ -7,6 +7,7 @@ use anyhow::{Context, Result, anyhow};
 use netsplit_scenarios::lesson::markdown::MarkdownError;
 use netsplit_scenarios::lesson::own::{self, MARKDOWN, OwnLesson};
 use netsplit_scenarios::lesson::{self, Lesson, verify};
+use netsplit_view::figure::in_lesson;
 
 use crate::arguments::LessonArguments;
 use crate::exit::Exit;
@@ -18,7 +19,7 @@ pub(super) fn check_lesson(
     err: &mut dyn Write,
 ) -> Result<Exit> {
     let file = &arguments.file;
-    let checked = read(file, verify::problems)?;
+    let checked = read(file, problems)?;
     for MarkdownError { line, problem } in checked.iter().flat_map(verify::warnings) {
         writeln!(err, "netsplit: {}:{line}: warning: {}", file.display(), diagnostics::visible(&problem))?;
     }
@@ -45,6 +46,11 @@ pub(super) fn check_lesson(
         }
     }
     Ok(Exit::Fine)
+}
+
+fn problems(own: &OwnLesson) -> Vec<MarkdownError> {
+    let of_figures = own.lesson.figures().into_iter().filter_map(in_lesson::problem);
+    verify::problems(own).into_iter().chain(of_figures).collect()
 }
 
 /// The lesson that `--lesson` gives as a file; `None` if that is a name.

@@ -33,6 +33,17 @@ fn a_lesson_passes_or_has_its_problems_listed_by_line() {
 }
 
 #[test]
+fn a_figure_that_is_too_large_for_its_buttons_is_a_problem() {
+    let long_log = ["raft 3\nS1 is elected\n", &"S1 writes A\n".repeat(5)].concat();
+    for (scene, code) in [("raft 3\n", 0), ("raft 7\n", 3), (&long_log, 3)] {
+        let text = format!("{LESSON}\n```netsplit\n{scene}offer S1 crashes\n```\n");
+        let called = netsplit(&["check-lesson", &file_with("large-figure.md", &text)]);
+        let problem = format!(":{}: this figure loses its buttons", text.lines().count() - 1);
+        assert_eq!((called.code, called.out.contains(&problem)), (code, code == 3), "{called:?}");
+    }
+}
+
+#[test]
 fn all_missing_settings_are_named_at_once() {
     let text = ["topic =", "level =", "scenario ="]
         .iter()

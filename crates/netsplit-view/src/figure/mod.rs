@@ -10,6 +10,7 @@
 //! | one SVG that moves by itself | `motion` |
 //! | what a browser needs to show and play it | [`frame`] |
 //! | the explanation that unfolds below it | [`why`] |
+//! | whether the figure of a lesson keeps its buttons | [`in_lesson`] |
 //! | a file that loops through its story, or stands still | [`mod@file`] |
 //!
 //! Nothing here has state. A tap gives a longer text, and that text gives the next frame.
@@ -20,6 +21,7 @@ mod cast;
 mod change;
 pub mod file;
 pub mod frame;
+pub mod in_lesson;
 pub mod layout;
 mod motion;
 mod outcome;

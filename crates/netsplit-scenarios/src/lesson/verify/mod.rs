@@ -5,7 +5,7 @@
 //! | steps open, and the moments, participants and parameters that they name exist | `references.rs` |
 //! | the numbers of timers, alterations and replicas are in range | `numbers.rs` |
 //! | exactly one choice comes true, the same for every student; a goal is met by its solution, and not by the untouched run | `claims.rs` |
-//! | each figure plays | `figures.rs` |
+//! | each figure plays | `figures.rs`. Whether it keeps its buttons is checked in `netsplit-view`, which draws it |
 //! | the text has no LaTeX and no unread control, which is only a warning | `markup.rs` |
 //! | no block has a wrong label, which is only a warning | `../markdown/mislabelled.rs` |
 

@@ -6,6 +6,7 @@ use gloo::timers::callback::Timeout;
 use netsplit_scenarios::lesson::markdown::MarkdownError;
 use netsplit_scenarios::lesson::own::OwnLesson;
 use netsplit_scenarios::lesson::verify;
+use netsplit_view::figure::in_lesson;
 use netsplit_words::say;
 use yew::prelude::{
     Callback, Html, Properties, component, hook, html, use_effect_with, use_mut_ref, use_state_eq,
@@ -53,8 +54,7 @@ fn Editor(props: &Props) -> Html {
     let Props { app, draft, preview, step } = props;
     use_preview(app, draft);
     let is_stored = use_storage(&draft.text, preview.clone());
-    let checked =
-        use_background(draft.read.clone().ok(), |own| own.clone().into_iter().flat_map(verify::checks));
+    let checked = use_background(draft.read.clone().ok(), |own| own.clone().into_iter().flat_map(checks));
     let problems = draft.read.clone().map_or_else(|error| vec![error], |_| checked.items);
     let label = say!("The lesson’s text");
     html! {
@@ -92,6 +92,11 @@ fn Editor(props: &Props) -> Html {
             { ways_to_hand_out(app, draft) }
         </aside>
     }
+}
+
+fn checks(own: Rc<OwnLesson>) -> impl Iterator<Item = Option<MarkdownError>> {
+    let figures = Vec::from_iter(own.lesson.figures().into_iter().cloned());
+    figures.into_iter().map(|figure| in_lesson::problem(&figure)).chain(verify::checks(own))
 }
 
 #[hook]
