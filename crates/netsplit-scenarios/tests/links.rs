@@ -62,7 +62,8 @@ proptest! {
                 let lesson = Some(LessonPlace { name: "first-cut".to_owned(), step: Some(2) });
                 let (goal, student) = (Some("two-leaders".to_owned()), Some("ada".to_owned()));
                 let unknown = unknown.clone();
-                let fragment = Fragment { source, seed, t, step, h, versus, lesson, goal, student, unknown };
+                let beat = Some(3);
+                let fragment = Fragment { source, seed, t, step, h, versus, lesson, beat, goal, student, unknown };
                 prop_assert_eq!(parse_fragment(&fragment.to_string()), Ok(fragment));
             }
         }

@@ -88,7 +88,7 @@ async fn a_whole_lesson_needs_no_pointer() {
             page.keys(&["Enter"]).await;
         }
         until_step_is(&page, 2).await;
-        page.until("its run is as it was left", "moment().time_ns >= 2000000000 && walls().length === 1")
+        page.until("the prediction has its run", "moment().time_ns >= 2000000000 && walls().length === 1")
             .await;
         next(&page).await;
         until_step_is(&page, 3).await;
@@ -98,9 +98,11 @@ async fn a_whole_lesson_needs_no_pointer() {
         page.wall_by_keys(&["n2", "n3", "n4", "c2"]).await;
         page.keys(&["Alt+k"]).await;
         page.until("two lead at once", &is_met("two-leaders")).await;
+        next(&page).await;
+        page.until("the next goal begins with that run", "!isPlaying() && walls().length === 1").await;
+        page.keys(&["Alt+k"]).await;
         page.until("the old leader took something in", "moment().time_ns > 3000000000").await;
         page.keys(&["Alt+k"]).await;
-        next(&page).await;
         page.tab_to("grip('wall:1')").await;
         page.keys(&["Delete"]).await;
         page.until("no wall stands", "walls().length === 0").await;

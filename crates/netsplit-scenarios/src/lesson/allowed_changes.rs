@@ -31,17 +31,28 @@ pub(super) enum Change {
 
 /// Kinds of interventions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Kind {
+pub enum Kind {
+    /// Partitioning the network, and healing it.
     Walls,
+    /// Crashing and restarting servers.
     Crashes,
+    /// Freezing servers, or slowing their disks.
     Pauses,
+    /// Changing the delay or the loss rate of a link.
     Links,
+    /// Making clocks jump or drift.
     Clocks,
+    /// Dropping, duplicating or delaying single messages.
     Messages,
+    /// Altering messages.
     Tampering,
+    /// Making a timer expire early.
     Timers,
+    /// Sending client requests.
     Requests,
+    /// Giving operators' commands.
     Orders,
+    /// Changing regions, capacities or the system model.
     Conditions,
 }
 
@@ -85,21 +96,26 @@ impl AllowedChanges {
         one.map(|change| self.0.insert(change)).is_some()
     }
 
+    /// Whether a solution may make interventions of this kind.
+    pub fn has(&self, kind: Kind) -> bool {
+        self.0.contains(&Change::Do(kind))
+    }
+
     /// Whether a solution may cause any fault, which takes the stage's tools.
     pub fn has_faults(&self) -> bool {
-        KINDS[..FAULTS].iter().any(|(_, kind)| self.0.contains(&Change::Do(*kind)))
+        KINDS[..FAULTS].iter().any(|(_, kind)| self.has(*kind))
     }
 
     /// Whether a solution may change regions, capacities or the system model.
     pub fn conditions(&self) -> bool {
-        self.0.contains(&Change::Do(Kind::Conditions))
+        self.has(Kind::Conditions)
     }
 
     /// Whether a solution may make this intervention.
     pub fn does(&self, what: &Intervention) -> bool {
         let kind = kind(what);
         let wider = if kind == Kind::Tampering { Kind::Messages } else { kind };
-        self.0.contains(&Change::Do(kind)) || self.0.contains(&Change::Do(wider))
+        self.has(kind) || self.has(wider)
     }
 
     /// Whether a solution may move or remove the lesson's own interventions.

@@ -30,23 +30,7 @@ impl Beat {
 }
 
 fn acts(block: &Block) -> bool {
-    let has_control = |spans: &[Span]| spans.iter().any(is_control);
-    match block {
-        Block::Predict(_) | Block::Goal(_) => true,
-        Block::Paragraph(spans) | Block::Heading(spans) => has_control(spans),
-        Block::List { items, .. } => items.iter().flatten().any(acts),
-        Block::Quote(blocks) => blocks.iter().any(acts),
-        Block::Table { rows, .. } => rows.iter().flatten().any(|cell| has_control(cell)),
-        Block::Code(_) | Block::Figure(_) | Block::Question(_) => false,
-    }
-}
-
-fn is_control(span: &Span) -> bool {
-    match span {
-        Span::Control(..) => true,
-        Span::Emphasis(inner) | Span::Strong(inner) => inner.iter().any(is_control),
-        _ => false,
-    }
+    matches!(block, Block::Predict(_) | Block::Goal(_)) || !block.controls().is_empty()
 }
 
 /// The beats of a step; at least one.

@@ -272,7 +272,31 @@ impl Lesson {
     }
 }
 
+impl Goal {
+    /// The controls of its hint, in order.
+    pub fn hint_controls(&self) -> Vec<&Control> {
+        controls(&self.hint)
+    }
+}
+
+fn controls(spans: &[Span]) -> Vec<&Control> {
+    spans.iter().flat_map(Span::controls).collect()
+}
+
 impl Block {
+    /// The controls in its prose, without those of predictions and goals.
+    pub fn controls(&self) -> Vec<&Control> {
+        match self {
+            Self::Paragraph(spans) | Self::Heading(spans) => controls(spans),
+            Self::List { items, .. } => items.iter().flatten().flat_map(Self::controls).collect(),
+            Self::Quote(blocks) => blocks.iter().flat_map(Self::controls).collect(),
+            Self::Table { rows, .. } => rows.iter().flatten().flat_map(|cell| controls(cell)).collect(),
+            Self::Code(_) | Self::Figure(_) | Self::Predict(_) | Self::Goal(_) | Self::Question(_) => {
+                Vec::new()
+            }
+        }
+    }
+
     fn figures(&self) -> Vec<&Figure> {
         match self {
             Self::Figure(figure) => vec![figure],
@@ -289,6 +313,14 @@ pub fn plain(spans: &[Span]) -> String {
 }
 
 impl Span {
+    fn controls(&self) -> Vec<&Control> {
+        match self {
+            Self::Control(_, control) => vec![control],
+            Self::Emphasis(inner) | Self::Strong(inner) => controls(inner),
+            _ => Vec::new(),
+        }
+    }
+
     fn plain(&self) -> String {
         match self {
             Self::Text(text) | Self::Code(text) | Self::Control(text, _) => text.clone(),

@@ -62,6 +62,11 @@ pub(super) const PANELS: &[&str] = &[
 ];
 
 impl Control {
+    /// Whether it gives another run, and not only another view of the same one.
+    pub fn changes_run(&self) -> bool {
+        matches!(self, Self::Set(..) | Self::Flaw(..) | Self::Seed(_) | Self::Do(_))
+    }
+
     /// Parses a control without its `do:` prefix.
     pub fn parse(text: &str) -> Result<Self, BadControl> {
         let (verb, rest) = text.split_once(':').unwrap_or((text, ""));

@@ -36,10 +36,9 @@ fn counted(run: &dyn Run, expectation: &Expectation, tally: &Tally) -> Option<St
             };
             what + span(*after, *by).as_str()
         }
-        Expectation::Rule { name, .. } => {
-            let rule = run.about().rules.iter().find(|rule| rule.name == name)?;
-            say!("“{rule}”", rule = blanked(rule.sentence))
-        }
+        // The goal's text already says that it must happen.
+        Expectation::Rule { .. } if (count, least) == (0, 1) => return None,
+        Expectation::Rule { name, .. } => say!("uses of the rule “{name}”", name),
         Expectation::Together { name, is, differ, .. } => together(run, name, is, differ.as_deref(), count),
         Expectation::Ops { client, outcome, after, by, .. } => {
             operations(*client, outcome) + span(*after, *by).as_str()
@@ -89,6 +88,19 @@ fn shown(run: &dyn Run, expectation: &Expectation) -> Option<String> {
         }
         Expectation::Field { node, name, is, .. } if name == "badge" => {
             say!("{node} shows “{found}”, but must show “{is}”", node, found = field(run, *node, name), is)
+        }
+        Expectation::Field { node, name, is, .. } if name.starts_with("log.") => {
+            let or_none = |text: &str| if text.is_empty() { say!("none") } else { text }.to_owned();
+            let (found, is) = (or_none(&field(run, *node, name)), or_none(is));
+            match name.as_str() {
+                "log.epochs" => {
+                    say!("terms or ballots in the log of {node}: {found} instead of {is}", node, found, is)
+                }
+                "log.labels" => {
+                    say!("entries in the log of {node}: {found} instead of {is}", node, found, is)
+                }
+                _ => say!("committed entries in the log of {node}: {found} instead of {is}", node, found, is),
+            }
         }
         Expectation::Field { node, name, is, .. } => {
             let found = field(run, *node, name);
@@ -161,22 +173,4 @@ fn told_role(run: &dyn Run, english: &str) -> String {
     let roles = in_english(|| run.about()).roles;
     let place = roles.iter().position(|role| role.name == english);
     place.map_or(english, |place| run.about().roles[place].name).to_owned()
-}
-
-/// A rule's sentence with its placeholders blanked out: `… votes for … in term ….`
-fn blanked(sentence: &str) -> String {
-    let mut parts = sentence.trim_end_matches('.').split('{');
-    let first = parts.next().unwrap_or_default().to_owned();
-    parts.fold(first, |text, part| text + "…" + part.split_once('}').map_or("", |(_, rest)| rest))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::blanked;
-
-    #[test]
-    fn a_rule_is_told_of_nobody_in_particular() {
-        assert_eq!(blanked("{node} votes for {2 node} in term {n}."), "… votes for … in term …");
-        assert_eq!(blanked("Nothing to fill in."), "Nothing to fill in");
-    }
 }

@@ -27,6 +27,8 @@ pub struct Fragment {
     pub versus: Option<Source>,
     /// The lesson to open with the run, or that supplies the run.
     pub lesson: Option<LessonPlace>,
+    /// The 1-based beat of the lesson's step. Beside a run, it also says that this is the student's run for that step.
+    pub beat: Option<u64>,
     /// The lesson goal that the run claims to meet.
     pub goal: Option<String>,
     /// The student whose seed the lesson uses.
@@ -113,6 +115,7 @@ impl Fragment {
             "h" => exact.parse().map(|fingerprint| self.h = Some(fingerprint)),
             "vs" => self.name_second(exact),
             "lesson" => lesson_place(exact).map(|place| self.lesson = Some(place)),
+            "beat" => number("beat", exact).map(|beat| self.beat = Some(beat)),
             "goal" => {
                 self.goal = Some(exact.to_owned());
                 Ok(())
@@ -187,6 +190,7 @@ impl fmt::Display for Fragment {
             self.h.map(|fingerprint| format!("h={fingerprint}")),
             self.versus.as_ref().and_then(Source::written).map(|value| format!("vs={value}")),
             self.lesson.as_ref().map(|place| format!("lesson={place}")),
+            self.beat.map(|beat| format!("beat={beat}")),
             self.goal.as_ref().map(|goal| format!("goal={}", percent::encode(goal))),
             self.student.as_ref().map(|student| format!("student={}", percent::encode(student))),
         ];

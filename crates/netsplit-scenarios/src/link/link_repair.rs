@@ -8,9 +8,9 @@ use std::borrow::Cow;
 use super::percent;
 
 /// The recognized item names in a fragment.
-pub(crate) const ITEMS: [&str; 17] = [
-    "scenario", "s", "src", "seed", "t", "step", "h", "vs", "lesson", "goal", "student", "ask", "draft",
-    "exercise", "markdown", "sites", "sequence",
+pub(crate) const ITEMS: [&str; 18] = [
+    "scenario", "s", "src", "seed", "t", "step", "h", "vs", "lesson", "beat", "goal", "student", "ask",
+    "draft", "exercise", "markdown", "sites", "sequence",
 ];
 
 /// Items whose value may itself contain an escaped `&`.

@@ -4,12 +4,12 @@ use netsplit_scenarios::lesson::own::MARKDOWN;
 use netsplit_scenarios::lesson::verify;
 use netsplit_web::state::layout::{Part, Viewport};
 use netsplit_web::state::model::Model;
-use netsplit_web::state::model::teaching::change::{LessonChange, Spot};
+use netsplit_web::state::model::teaching::change::{LessonChange, LessonEdit, Spot};
 use netsplit_web::state::msg::{Msg, Panel};
 
 use crate::browser::Browser;
 use crate::lessons::{learning, opened, settle};
-use crate::student::{EXAMPLE, predict, predictions};
+use crate::student::{EXAMPLE, predict};
 
 fn on(width: f64, height: f64, link: &str) -> Model {
     let mut model = opened(link, "", true);
@@ -58,11 +58,15 @@ fn a_figure_below_a_prediction_waits_for_its_answer() {
         .map(|block| Spot { step: 0, block })
         .find(|it| learning(&model).predict(*it).is_some())
         .unwrap();
-    let waits = |model: &Model| [spot.block, blocks - 1].map(|block| learning(model).predicts_before(block));
+    let waits = |model: &Model| [spot.block, blocks - 1].map(|block| model.hides_figure(block));
     send(&mut model, LessonChange::Choose(spot, 0));
     assert_eq!(waits(&model), [false, true]);
     send(&mut model, LessonChange::Reveal(spot));
     assert_eq!(waits(&model), [false, false]);
+
+    let mut author = on(1366.0, 650.0, "#lesson=cap");
+    send(&mut author, LessonChange::Edit(LessonEdit::Copy));
+    assert_eq!(waits(&author), [false, false]);
 }
 
 #[test]
@@ -83,14 +87,8 @@ fn the_check_names_the_line_of_a_fence_that_does_not_play() {
 fn after_a_return_the_stage_shows_what_the_answer_to_a_prediction_says() {
     let browser = Browser::default();
     let mut tab = browser.open("#lesson=first-cut");
-    let spot = predictions(&tab)[0];
-    browser.send(&mut tab, Msg::Lesson(LessonChange::Step(spot.step)));
-    while learning(&tab).beats().0[learning(&tab).beats().1].blocks.end <= spot.block {
-        browser.send(&mut tab, Msg::Lesson(LessonChange::Next));
-    }
     predict(&mut tab, 1);
-    let beat = learning(&tab).beats().1;
-    browser.send(&mut tab, Msg::Lesson(LessonChange::Beat(beat)));
+    browser.send(&mut tab, Msg::Lesson(LessonChange::Next));
     // A link to the step opens its first beat, before the prediction.
     for (link, shown) in [("#lesson=first-cut", (2_000, 1)), ("#lesson=first-cut/2", (1_000, 0))] {
         let again = browser.open(link);

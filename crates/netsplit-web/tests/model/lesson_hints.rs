@@ -1,6 +1,6 @@
 //! Every hint and every solution of every lesson, played as the page plays it.
 
-use netsplit_scenarios::lesson::content::{Block, Goal, Lesson, Solution, Span};
+use netsplit_scenarios::lesson::content::{Block, Goal, Lesson, Solution};
 use netsplit_scenarios::lesson::{Control, all};
 use netsplit_scenarios::link::{self, Position};
 use netsplit_sim::intervention::Intervention;
@@ -9,6 +9,7 @@ use netsplit_web::state::model::Model;
 use netsplit_web::state::model::teaching::change::LessonChange;
 use netsplit_web::state::msg::Msg;
 
+use crate::lesson_tab::hint;
 use crate::lessons::{goal_is_met, learning, opened, settle};
 
 fn press(model: &mut Model, control: Control) {
@@ -73,30 +74,41 @@ fn every_solution_meets_its_goal_on_the_page() {
 }
 
 #[test]
-fn the_controls_of_every_hint_meet_its_goal() {
+fn the_controls_of_every_hint_meet_its_goal_after_the_run_was_spoilt() {
     let failing = failing(|lesson, step, goal| {
-        let controls = Vec::from_iter(goal.hint.iter().filter_map(|span| match span {
-            Span::Control(_, control) => Some(control.clone()),
-            _ => None,
-        }));
-        let acts = |it: &Control| {
-            matches!(it, Control::Do(_) | Control::Set(..) | Control::Flaw(..) | Control::Seed(_))
-        };
-        if !controls.iter().any(acts) {
+        let controls = goal.hint_controls();
+        if !controls.iter().any(|it| it.changes_run()) {
             return true;
         }
         let mut model = at_goal(lesson, step, goal);
-        for control in controls {
+        for spoiler in ["seed:77", "go:10ms", "cut:n1|n2", "pause:n2", "go:2s"] {
+            press(&mut model, Control::parse(spoiler).expect("a control"));
+        }
+        for (control, change) in controls.into_iter().zip(hint(goal)) {
+            model.update(Msg::Lesson(change));
+            settle(&mut model);
             // The seeds of a hint are alternatives, and a reader plays each.
-            let is_seed = matches!(control, Control::Seed(_));
-            press(&mut model, control);
-            if is_seed && is_met_in_the_end(&mut model, goal) {
+            if matches!(control, Control::Seed(_)) && is_met_in_the_end(&mut model, goal) {
                 return true;
             }
         }
         is_met_in_the_end(&mut model, goal)
     });
     assert_eq!(failing, [""; 0]);
+}
+
+#[test]
+fn a_hint_keeps_an_edit_of_the_code_that_its_goal_allows() {
+    for (new, is_kept) in [("K = 4", true), ("K = 3", false)] {
+        let mut model = opened("#lesson=waiting-for-everybody/3", "", true);
+        model.update(Msg::Code(model.code_in_editor().unwrap().replace("K = 2", new)));
+        let (_, goal) = learning(&model).lesson().goals().last().unwrap();
+        model.update(Msg::Lesson(hint(goal).remove(0)));
+        assert_eq!(
+            (model.session().scenario().seed, model.code_in_editor().unwrap().contains(new)),
+            (4, is_kept)
+        );
+    }
 }
 
 #[test]

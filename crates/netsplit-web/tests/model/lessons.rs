@@ -142,21 +142,30 @@ fn what_is_missing_quotes_the_names_of_a_script_and_names_the_servers() {
 }
 
 #[test]
-fn what_was_done_in_a_step_is_still_there_when_one_comes_back() {
-    let mut model = page("#lesson=first-cut/2");
+fn undo_brings_back_a_change_that_the_text_did_not_ask_for() {
+    let mut model = page("#lesson=first-cut");
     let crash = Intervention::Crash(NodeId::server(4), CrashKind::KeepWritten);
     model.update(Msg::Intervene { what: crash, sketch: None });
     let mine = model.session().record().clone();
-    ask(&mut model, LessonChange::Step(2));
-    assert!(model.session().record().script.is_empty(), "the next step has a run of its own");
-    assert!(model.ui().told.1.contains("the previous run is kept"), "{}", model.ui().told.1);
-    ask(&mut model, LessonChange::Step(1));
-    assert_eq!(*model.session().record(), mine);
-    assert!(model.ui().told.1.ends_with("Its run is as you left it."), "{}", model.ui().told.1);
-    ask(&mut model, LessonChange::Again);
-    assert!(model.session().record().script.is_empty(), "begun again");
+    for step in [2, 0] {
+        ask(&mut model, LessonChange::Step(step));
+        assert!(model.session().record().script.is_empty(), "the text is about the lesson's run");
+    }
     model.update(Msg::Undo);
-    assert_eq!(*model.session().record(), mine, "and undone");
+    assert_eq!(*model.session().record(), mine);
+}
+
+#[test]
+fn starting_a_step_again_forgets_the_attempt_and_can_be_undone() {
+    let mut model = page("#lesson=first-cut/3&beat=2");
+    ask(&mut model, LessonChange::Do(Control::parse("cut:n5|n1").expect("a control")));
+    let mine = model.session().record().clone();
+    for change in [LessonChange::Again, LessonChange::Back, LessonChange::Next] {
+        ask(&mut model, change);
+        assert!(model.session().record().script.is_empty());
+    }
+    model.update(Msg::Undo);
+    assert_eq!(*model.session().record(), mine);
 }
 
 #[test]
@@ -248,21 +257,23 @@ fn links_name_the_lesson_and_bring_back_run_and_step() {
     );
     model.update(Msg::Intervene { what: Intervention::Pause(NodeId::server(1)), sketch: None });
     let link = model.fragment(&model.session().position());
-    assert!(link.ends_with("&lesson=first-cut/3"), "{link}");
+    assert!(link.ends_with("&lesson=first-cut/3&beat=1"), "{link}");
     let again = page(&link);
     assert_eq!((learning(&again).step(), again.session().record()), (2, model.session().record()));
-    assert!(!learning(&again).shows_its_run(), "only walls may be used here, so this is another run");
+    assert!(learning(&again).shows_its_run());
+    let without_beat = page(link.trim_end_matches("&beat=1"));
+    assert!(!learning(&without_beat).shows_its_run(), "only walls may be used here, so this is another run");
 }
 
 #[test]
 fn another_scenario_leaves_the_lesson_open_and_its_run_to_come_back_to() {
-    let mut model = page("#lesson=first-cut/3");
-    model.update(Msg::Intervene { what: Intervention::Pause(NodeId::server(1)), sketch: None });
+    let mut model = page("#lesson=first-cut/3&beat=2");
+    ask(&mut model, LessonChange::Do(Control::parse("cut:n5|n1").expect("a control")));
     let mine = model.session().record().clone();
     model.update(Msg::Open("#scenario=register/cp-minority".to_owned(), Origin::Inside));
     settle(&mut model);
     assert!(!learning(&model).shows_its_run());
-    ask(&mut model, LessonChange::Step(2));
+    ask(&mut model, LessonChange::Beat(1));
     assert_eq!(*model.session().record(), mine);
     ask(&mut model, LessonChange::Close);
     assert!(model.lesson().is_none() && model.ui().side == Some(Panel::Inspector));
@@ -309,7 +320,7 @@ fn a_students_name_stands_in_links_and_on_the_sheet() {
     let block = body.iter().position(|block| matches!(block, Block::Question(_))).expect("a question");
     ask(&mut model, LessonChange::Answer(Spot { step: 2, block }, text));
     let link = model.fragment(&model.session().position());
-    assert!(link.ends_with("&lesson=first-cut/3&student=ada"), "{link}");
+    assert!(link.ends_with("&lesson=first-cut/3&beat=1&student=ada"), "{link}");
     let sheet = sheet(learning(&model), "https://example.org/", &link, model.session().run().digest());
     for part in ["# The first cut\n", "Student: ada\n", "- no prediction\n", "> n1 cannot know.\n", &link] {
         assert!(sheet.contains(part), "{part} in\n{sheet}");

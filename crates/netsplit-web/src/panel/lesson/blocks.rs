@@ -127,7 +127,7 @@ pub(super) fn goal(app: &AppHandle, learning: &Learning, goal: &Goal) -> Html {
                 { prose::spans(app, learning, &goal.say) }
             </p>
             if learning.shows_its_run() { { settings(app, learning.lesson().may(goal)) } }
-            { how_far(&state, app.read(|model| model.sequence().is_none())) }
+            { how_far(app, &state) }
             if let Some(number) = number.filter(|_| !met && learning.shows_its_run()) {
                 { way_on(app, goal, &need(&GOALS).map(|goals| (goals.missing)(learning.goals(), number)).unwrap_or_default()) }
             }
@@ -136,24 +136,30 @@ pub(super) fn goal(app: &AppHandle, learning: &Learning, goal: &Goal) -> Html {
             if !met && !goal.hint.is_empty() {
                 <details id={hint.clone()} ontoggle={move |_| browser::bring_into_view(&hint)}>
                     <summary>{ say!("Hint") }</summary>
-                    <p>{ prose::spans(app, learning, &goal.hint) }</p>
+                    <p>{ prose::hint(app, learning, goal) }</p>
                 </details>
             }
         </section>
     }
 }
 
-fn how_far(state: &State, has_clock: bool) -> Html {
+fn how_far(app: &AppHandle, state: &State) -> Html {
     let Some((time, link)) = &state.met else {
         return html! {
             <>
                 <p class="goal-state">{ say!("○ not yet") }</p>
                 if !state.differences.is_empty() {
-                    <p class="soft">{ say!("This run does not count: {reasons}.", reasons = state.differences.join("; ")) }</p>
+                    <p class="soft">
+                        { say!("This run does not count: {reasons}.", reasons = state.differences.join("; ")) }{ " " }
+                        <button type="button" class="do" onclick={app.sends(Msg::Lesson(LessonChange::Again))}>
+                            { say!("Restart this step’s run") }
+                        </button>
+                    </p>
                 }
             </>
         };
     };
+    let has_clock = app.read(|model| model.sequence().is_none());
     let whole = [&*address::page(), link].concat();
     let copy = Callback::from(move |()| Some(Clip::Text(whole.clone())));
     html! {

@@ -72,10 +72,23 @@ pub(crate) fn LessonPanel(props: &LessonProps) -> Html {
         scroll_panel(&target, if is_first { 0 } else { target.offset_top() - margin });
     });
     props.app.read(|model| match model.lesson() {
+        Some(learning) if learning.is_loading() => loading(learning),
         Some(learning) => student::question(&props.app, learning)
             .unwrap_or_else(|| draw(&props.app, learning, &heading, &current)),
         None => Html::default(),
     })
+}
+
+/// It has no buttons, since a tap would go on from the wrong place.
+fn loading(learning: &Learning) -> Html {
+    let words = say!("Opening the lesson where you stopped…");
+    html! {
+        <div class="lesson" aria-busy="true">
+            <h3>{ &learning.lesson().title }</h3>
+            <p class="soft" role="status">{ words }</p>
+            <p class="lesson-ways"><progress aria-label={words} /></p>
+        </div>
+    }
 }
 
 /// The predictions of the step whose answers are shown.
@@ -120,7 +133,7 @@ fn draw(app: &AppHandle, learning: &Learning, heading: &NodeRef, current: &NodeR
             <h3 ref={heading} tabindex="-1">{ &part.title }</h3>
             { warning(app) }
             { student::doubt(app, learning) }
-            if !learning.shows_its_run() { { elsewhere(app, step) } }
+            if !learning.shows_its_run() { { elsewhere(app, beat) } }
             { shown.collect::<Html>() }
             if (step + 1, beat + 1) == (lesson.steps.len(), beats.len()) { { ending(app, learning) } }
             { ways(app, learning) }
@@ -159,11 +172,11 @@ fn where_one_is(learning: &Learning) -> String {
 }
 
 /// A notice that the page shows a different run.
-fn elsewhere(app: &AppHandle, step: usize) -> Html {
+fn elsewhere(app: &AppHandle, beat: usize) -> Html {
     html! {
         <p class="lesson-away">
             { say!("The page is not showing this step’s run.") }{ " " }
-            <button type="button" class="do" onclick={app.sends(Msg::Lesson(LessonChange::Step(step)))}>
+            <button type="button" class="do" onclick={app.sends(Msg::Lesson(LessonChange::Beat(beat)))}>
                 { say!("Back to this step’s run") }
             </button>
         </p>
@@ -174,15 +187,15 @@ fn elsewhere(app: &AppHandle, step: usize) -> Html {
 fn ways(app: &AppHandle, learning: &Learning) -> Html {
     let (step, steps) = (learning.step(), learning.lesson().steps.len());
     let (beats, beat) = learning.beats();
-    let (beats, back, next) = (beats.len(), learning.back(), learning.next());
+    let beats = beats.len();
     html! {
         <nav class="lesson-ways" aria-label={say!("Steps of the lesson")}>
-            if let Some(back) = back {
-                <button type="button" class="button framed" onclick={app.sends(Msg::Lesson(back))}>{ say!("Back") }</button>
+            if learning.back().is_some() {
+                <button type="button" class="button framed" onclick={app.sends(Msg::Lesson(LessonChange::Back))}>{ say!("Back") }</button>
             }
             <progress max={(steps * beats).to_string()} value={(step * beats + beat + 1).to_string()} aria-label={say!("Progress")} />
-            if let Some(next) = next {
-                <button type="button" class="button primary" onclick={app.sends(Msg::Lesson(next))}>{ say!("Next") }</button>
+            if learning.next().is_some() {
+                <button type="button" class="button primary" onclick={app.sends(Msg::Lesson(LessonChange::Next))}>{ say!("Next") }</button>
             }
         </nav>
     }

@@ -4,7 +4,7 @@ use crate::browser::loading::{need, request};
 use crate::parts::ANALYSIS;
 use netsplit_scenarios::lesson::Control;
 use netsplit_scenarios::lesson::beats::Beat;
-use netsplit_scenarios::lesson::content::{Block, Span};
+use netsplit_scenarios::lesson::content::{Block, Goal, Span};
 use netsplit_scenarios::link::fragment::{Fragment, parse_fragment};
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, MouseEvent, html};
@@ -33,7 +33,7 @@ fn one(app: &AppHandle, learning: &Learning, spot: Option<Spot>, block: &Block) 
         (Block::List { ordered, items }, _) => list(app, learning, *ordered, items),
         (Block::Quote(inner), _) => html! { <blockquote>{ blocks(app, learning, inner) }</blockquote> },
         (Block::Code(text), _) => code(text),
-        (Block::Figure(_), Some(spot)) if learning.predicts_before(spot.block) => {
+        (Block::Figure(_), Some(spot)) if app.read(|model| model.hides_figure(spot.block)) => {
             html! { <p class="soft">{ say!("A figure appears here once you have run the prediction.") }</p> }
         }
         (Block::Figure(figure), _) => self::figure(&figure.text),
@@ -84,16 +84,32 @@ fn table(app: &AppHandle, learning: &Learning, head: &[Vec<Span>], rows: &[Vec<V
 
 /// Runs of text.
 pub(super) fn spans(app: &AppHandle, learning: &Learning, text: &[Span]) -> Html {
-    html! { <>{ for text.iter().map(|part| span(app, learning, part)) }</> }
+    spans_with(app, learning, text, &mut |control| LessonChange::Do(control.clone()))
 }
 
-fn span(app: &AppHandle, learning: &Learning, part: &Span) -> Html {
+/// The hint of a goal. Its controls are known by their order.
+pub(super) fn hint(app: &AppHandle, learning: &Learning, goal: &Goal) -> Html {
+    let mut count = 0;
+    spans_with(app, learning, &goal.hint, &mut |_| {
+        count += 1;
+        LessonChange::Hint(goal.name.clone(), count - 1)
+    })
+}
+
+/// Gives the command of each control in turn.
+type Commands<'a> = &'a mut dyn FnMut(&Control) -> LessonChange;
+
+fn spans_with(app: &AppHandle, learning: &Learning, text: &[Span], command: Commands<'_>) -> Html {
+    text.iter().map(|part| span(app, learning, part, command)).collect()
+}
+
+fn span(app: &AppHandle, learning: &Learning, part: &Span, command: Commands<'_>) -> Html {
     match part {
         Span::Text(text) => Html::from(text.clone()),
         Span::Code(text) => html! { <code>{ text }</code> },
-        Span::Emphasis(inner) => html! { <em>{ spans(app, learning, inner) }</em> },
-        Span::Strong(inner) => html! { <strong>{ spans(app, learning, inner) }</strong> },
-        Span::Control(label, control) => does(app, label, control),
+        Span::Emphasis(inner) => html! { <em>{ spans_with(app, learning, inner, command) }</em> },
+        Span::Strong(inner) => html! { <strong>{ spans_with(app, learning, inner, command) }</strong> },
+        Span::Control(label, control) => does(app, label, command(control)),
         // A package has no way back from another lesson.
         Span::Lesson(inner, place)
             if place.name != learning.lesson().name && app.read(|model| model.options().scorm) =>
@@ -110,8 +126,8 @@ fn span(app: &AppHandle, learning: &Learning, part: &Span) -> Html {
     }
 }
 
-fn does(app: &AppHandle, label: &str, control: &Control) -> Html {
-    let onclick = app.sends(Msg::Lesson(LessonChange::Do(control.clone())));
+fn does(app: &AppHandle, label: &str, command: LessonChange) -> Html {
+    let onclick = app.sends(Msg::Lesson(command));
     html! { <button type="button" class="do" {onclick}>{ label.to_owned() }</button> }
 }
 

@@ -24,7 +24,7 @@ use crate::embed::host::Host;
 use crate::embed::host_session::{HostSession, HostSessionEvent};
 use crate::embed::inline;
 use crate::embed::lent_storage::LentStorage;
-use crate::parts::{CONTROLS, WORK};
+use crate::parts::{CONTROLS, LESSONS, WORK};
 use crate::state::layout::Layout;
 use crate::state::model::{self, Address, Effects, Model};
 use crate::state::msg::{Msg, Origin};
@@ -167,6 +167,8 @@ impl Component for App {
         // The host may just have turned out to keep nothing.
         if let Ok(part) = WORK.get() {
             (part.keep)(self, has_storage_changed);
+        } else if let Ok(lessons) = LESSONS.get() {
+            self.handle.write(|model| (lessons.expect_work)(model, &LOCAL_STORAGE));
         }
         let layout = self.handle.read(Model::layout);
         if std::mem::replace(&mut self.layout, layout) != layout {

@@ -1,4 +1,4 @@
-//! Actions that the author of the page's link has locked.
+//! Actions that the author of the page's link has locked, or that a lesson's goal rules out.
 
 use std::collections::BTreeSet;
 
@@ -13,6 +13,7 @@ use netsplit_words::say;
 use super::opening::WAYS_OUT;
 use super::sequence::SequenceChange;
 use super::{CompareWith, Model, Notice, Offer};
+use crate::parts::LESSONS;
 use crate::state::lab::Setting;
 use crate::state::msg::{Dialog, Msg, Origin, Selection, Tool};
 use crate::state::options::{Controls, Lock};
@@ -31,6 +32,11 @@ impl Session {
 impl Model {
     /// Explains why this action is unavailable, if it is locked or no node can perform it.
     pub fn locked(&self, msg: &Msg) -> Option<String> {
+        let of_goal = || (LESSONS.get().ok()?.refuses)(self, msg).map(str::to_owned);
+        self.locked_on_page(msg).or_else(of_goal)
+    }
+
+    fn locked_on_page(&self, msg: &Msg) -> Option<String> {
         match msg {
             Msg::Tool(Tool::Request) if self.sides.active.run().topology().clients == 0 => {
                 Some(say!("This run has no client to send a request.").to_owned())

@@ -11,7 +11,7 @@ use netsplit_words::say;
 
 use super::Model;
 use super::locking::{lock_of_action, wall_of_rule};
-use crate::parts::WRITING;
+use crate::parts::{LESSONS, WRITING};
 use crate::state::by_hand;
 use crate::state::msg::Selection;
 use crate::state::options::Lock;
@@ -81,6 +81,7 @@ impl Model {
             let of_rule =
                 changed_wall(&item.action).filter(|wall| owns_wall(self.sides.side(side).run(), *wall));
             let locked = lock.and_then(|lock| self.closed(lock)).or(of_rule.map(|_| wall_of_rule()));
+            let locked = locked.or_else(|| (LESSONS.get().ok()?.refuses_item)(self, &item.action));
             item.disabled = locked.map(str::to_owned).or(item.disabled.take());
         }
         Some(menu)

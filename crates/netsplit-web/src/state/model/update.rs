@@ -63,11 +63,7 @@ impl Model {
 
     /// Does a little background work, and requests frames if more remains.
     pub(super) fn follow_up(&mut self, effects: Effects) -> Effects {
-        if self.has_lesson_sequence()
-            && let Ok(part) = SEQUENCES.get()
-        {
-            (part.follow_lesson)(self);
-        }
+        self.follow_sequence_of_lesson();
         self.arrange();
         let behind = self.keep_pace(&|| false);
         if !behind && let Ok(dialogs) = DIALOGS.get() {

@@ -9,6 +9,7 @@ use netsplit_sim::time::SimTime;
 
 use super::pointing::correct_first;
 use super::{OpenSequence, Version};
+use crate::parts::SEQUENCES;
 use crate::state::drafts::StoredDrafts;
 use crate::state::model::{Effects, Model};
 
@@ -18,6 +19,20 @@ impl Model {
         self.shows_lesson_run()
             && self.sides.versus.is_none()
             && self.session().run().extension().sequence.is_some()
+    }
+
+    /// Calls [`Self::follow_lesson`] if there is a sequence to show, and its code has loaded.
+    pub(crate) fn follow_sequence_of_lesson(&mut self) {
+        if self.has_lesson_sequence()
+            && let Ok(part) = SEQUENCES.get()
+        {
+            (part.follow_lesson)(self);
+        }
+    }
+
+    /// Makes the lines open anew, with the cursor where the lesson's run is then.
+    pub(crate) fn leave_sequence_of_lesson(&mut self) {
+        self.sequence.iter_mut().for_each(|sequence| sequence.shown = None);
     }
 
     /// Shows the lines of the lesson's run, at the one to which the lesson has moved.
@@ -58,13 +73,10 @@ impl Model {
         self.sequence = Some(Box::new(sequence));
     }
 
-    /// What the student had written for this step before a reload: the last of these drafts, or else the lines that
-    /// have met its goal.
+    /// What the student has last written for this step, if the stage shows other lines.
     pub fn earlier_lines(&self, drafts: &StoredDrafts) -> Option<String> {
         let learning = self.lesson()?;
-        let links = drafts.all().into_iter().map(|draft| &draft.fragment);
-        let proofs = learning.goals().states().iter().filter_map(|state| Some(&state.met.as_ref()?.1));
-        let mut all = links.chain(proofs).filter_map(|link| parse_fragment(link).ok());
+        let mut all = drafts.all().into_iter().filter_map(|draft| parse_fragment(&draft.fragment).ok());
         let own = all.find(|link| {
             link.lesson == Some(learning.place())
                 && link.student.as_deref() == learning.student().map(Student::id)

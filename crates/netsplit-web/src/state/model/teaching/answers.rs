@@ -23,7 +23,7 @@ pub(crate) struct Keys {
     /// Changes with the tasks of a teacher's lesson, and with what describes them, but not with its prose.
     version: Option<String>,
     /// Changes with every edit.
-    edition: String,
+    pub(super) edition: String,
     questions: BTreeMap<Spot, String>,
 }
 
@@ -150,12 +150,12 @@ impl Learning {
     }
 
     pub(super) fn merge(&mut self, stored: Work) {
-        if std::mem::take(&mut self.resumes_beat) && stored.place.0 == self.step {
-            self.reached.insert(self.step, stored.place.1);
-        }
-        let before = self.work.get().proofs.clone();
+        let (before, place) = (self.work.get().clone(), stored.place);
         self.work.merge(stored);
-        if self.work.get().proofs != before {
+        if self.awaited.is_some() || *self.work.get() != before {
+            self.arrived = Some(place.into());
+        }
+        if self.work.get().proofs != before.proofs {
             self.show_proofs();
         }
     }
@@ -163,6 +163,9 @@ impl Learning {
     pub(super) fn prove(&mut self, goal: &str, at: SimTime, link: String) {
         let proof = Proof { edition: self.keys.edition.clone(), nanos: at.0, link };
         self.work.edit().proofs.insert(goal.to_owned(), proof);
+        if let Some(place) = self.place_of_goal(goal) {
+            self.work.edit().runs.remove(&place.key());
+        }
         self.goals.set_met(self.proofs());
     }
 
@@ -207,6 +210,7 @@ impl Learning {
                     && let Some(at) = self.when_met(&goal, &proof.link)
                 {
                     self.prove(&goal, at, self.with_own_name(proof.link));
+                    self.arrived = Some(self.bookmark());
                 }
             }
         }

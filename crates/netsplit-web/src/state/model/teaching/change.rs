@@ -9,7 +9,7 @@ use netsplit_sim::time::SimTime;
 pub enum LessonChange {
     /// Opens another lesson, or another step of one.
     Open(LessonPlace),
-    /// Goes to another step of this lesson.
+    /// Goes to the first beat of a step of this lesson.
     Step(usize),
     /// Goes to the next beat or step, if there is one.
     Next,
@@ -35,6 +35,8 @@ pub enum LessonChange {
     Answer(Spot, String),
     /// Activates an inline control in the prose.
     Do(Control),
+    /// Activates the control with this index in the hint of the goal with this name.
+    Hint(String, usize),
     /// Closes the lesson.
     Close,
     /// A command of the lesson editor.
@@ -58,6 +60,28 @@ pub enum LessonEdit {
     AddRun,
     /// Closes the editor, and leaves the lesson open.
     Close,
+}
+
+/// A place in a lesson.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Bookmark {
+    /// Zero-based step index.
+    pub step: usize,
+    /// Zero-based index of a beat of that step.
+    pub beat: usize,
+}
+
+impl Bookmark {
+    /// What saved work calls it.
+    pub(super) fn key(self) -> String {
+        format!("{}.{}", self.step, self.beat)
+    }
+}
+
+impl From<(usize, usize)> for Bookmark {
+    fn from((step, beat): (usize, usize)) -> Self {
+        Self { step, beat }
+    }
 }
 
 /// The location of a prediction, goal or question: the step, and the index in the step's body.

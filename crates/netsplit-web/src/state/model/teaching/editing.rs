@@ -76,16 +76,16 @@ impl Model {
     fn preview(&mut self, own: Rc<OwnLesson>) -> Effects {
         let mut learning = Learning::new(own.lesson.clone(), Some(own), None);
         let before = self.lesson.take();
-        let step = before.as_ref().map_or(0, Learning::step).min(learning.lesson().steps.len() - 1);
-        learning.step = step;
-        let last_beat = learning.beats().0.len() - 1;
-        learning.reached.extend(before.as_ref().map(|it| (step, it.beats().1.min(last_beat))));
-        let kept =
-            before.filter(|it| it.step == step && have_same_stage(it.lesson(), learning.lesson(), step));
+        learning.turn_to(before.as_ref().map(Learning::bookmark).unwrap_or_default());
+        let place = learning.bookmark();
+        let kept = before.filter(|it| {
+            it.step() == place.step && have_same_stage(it.lesson(), learning.lesson(), place.step)
+        });
         learning.shows = kept.as_ref().and_then(|it| it.shows);
+        learning.noted_run = Some(Rc::clone(self.sides.active.shared_record()));
         self.lesson = Some(learning);
         if kept.is_none() {
-            return self.enter(step, Origin::Host);
+            return self.show_place(place, Origin::Host);
         }
         self.ui.open(Panel::Lesson);
         Effects { link: true, address: Address::Replace, ..Effects::default() }
@@ -95,15 +95,8 @@ impl Model {
     fn follow_caret(&mut self) -> Option<Effects> {
         let draft = self.lesson_draft.as_mut()?;
         let own = draft.read.as_ref().ok().filter(|own| own.text() == draft.text)?;
-        let (step, beat) = own.place_of(draft.caret.take()?);
-        let entered = (self.lesson()?.step != step).then(|| self.enter(step, Origin::Host));
-        let turned = (self.lesson()?.beats().1 != beat).then(|| self.turn_to(beat));
-        turned.or(entered).map(|effects| Effects {
-            link: true,
-            address: Address::Replace,
-            frames: true,
-            ..effects
-        })
+        let place = own.place_of(draft.caret.take()?).into();
+        (self.lesson()?.bookmark() != place).then(|| self.show_place(place, Origin::Host))
     }
 }
 

@@ -10,6 +10,7 @@ use netsplit_sim::history::Moment;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 
+use super::staging::is_same_run;
 use crate::state::wall_lines::with_wall_lines;
 
 /// The state of a lesson's goals, in order of appearance.
@@ -37,6 +38,8 @@ struct Walk {
     numbers: Vec<usize>,
     /// Whether the run is still unmodified.
     untouched: bool,
+    /// Whether it has reached the cursor.
+    has_caught_up: bool,
 }
 
 impl Goals {
@@ -55,11 +58,19 @@ impl Goals {
         self.states.iter().filter(|state| state.met.is_some()).count()
     }
 
-    /// Short descriptions of what the current run lacks for a goal; empty until the user has changed the run.
+    /// Short descriptions of what the current run lacks for a goal. Empty until the user has changed the run, and
+    /// while the walk is at an earlier moment than the stage.
     pub fn missing(&self, number: usize) -> Vec<String> {
-        let Some(walk) = self.walk.as_ref().filter(|walk| !walk.untouched) else { return Vec::new() };
+        let Some(walk) = self.walk.as_ref().filter(|walk| !walk.untouched && walk.has_caught_up) else {
+            return Vec::new();
+        };
         let place = walk.numbers.iter().position(|known| *known == number);
         place.map_or_else(Vec::new, |place| walk.watch.missing(place))
+    }
+
+    /// Whether the goals have been checked up to the cursor.
+    pub(super) fn has_caught_up(&self) -> bool {
+        self.walk.as_ref().is_none_or(|walk| walk.has_caught_up)
     }
 
     /// Called when another run is shown.
@@ -85,6 +96,7 @@ impl Goals {
         let Some(walk) = &mut self.walk else { return (Vec::new(), true) };
         // A run that cannot continue is reported elsewhere; the results so far still count.
         let there = walk.watch.walk((run.now(), run.step()), goes_on).unwrap_or(true);
+        walk.has_caught_up = there;
         let found = walk.numbers.iter().copied().zip(walk.watch.met());
         let new = |(number, met): (usize, Option<Moment>)| {
             let state = &self.states[number];
@@ -114,7 +126,7 @@ impl Goals {
         for (number, (_, goal)) in &goals {
             self.states[*number].differences = differences(&ours, record, lesson.may(goal));
         }
-        let untouched = with_wall_lines(ours) == *record;
+        let untouched = is_same_run(&with_wall_lines(ours), record);
         if let Some(walk) = self.walk.as_mut().filter(|walk| walk.run_of == run_of) {
             let nothing_met = walk.watch.met().all(|met| met.is_none());
             if nothing_met && walk.record.scenario == record.scenario && walk.watch.follow(run).is_ok() {
@@ -126,8 +138,15 @@ impl Goals {
         let wanted = open.iter().map(|(_, (_, goal))| (&goal.expect, goal.at));
         let watch = Watch::new(run.fork(), record.scenario.clone(), wanted);
         let numbers = open.iter().map(|(number, _)| *number).collect();
-        self.walk =
-            watch.ok().map(|watch| Walk { run_of, record: record.clone(), watch, numbers, untouched });
+        let has_caught_up = open.is_empty();
+        self.walk = watch.ok().map(|watch| Walk {
+            run_of,
+            record: record.clone(),
+            watch,
+            numbers,
+            untouched,
+            has_caught_up,
+        });
         !open.is_empty()
     }
 }

@@ -118,8 +118,6 @@ impl Model {
         if !is_edited && !has_changed {
             return Effects::default();
         }
-        let is_first = learning.stored_edits.is_none();
-        let resumes = learning.resumes_after.take() == Some(learning.work.edits());
         let key = learning.storage_key();
         let item = [ITEM, &key].concat();
         let stored = storage.get(&item).map(|json| StoredWork::from_json(&json));
@@ -143,13 +141,10 @@ impl Model {
             !is_finished || course_progress::finish(storage, Kind::Lesson, &learning.lesson().name);
         // The lesson's panel has the warning.
         self.storing.has_failed = !(is_stored && is_marked);
-        let place = learning.work.get().place;
-        if resumes && place != (learning.step(), learning.beats().1) {
-            // Arriving is an edit, and may finish the lesson.
-            return self.resume(place, Origin::Host).and(self.keep_lesson(storage, false));
-        }
-        let shown = is_first.then(|| self.show_answered()).flatten().unwrap_or_default();
-        shown.and(self.refresh())
+        let refreshed = self.refresh();
+        // Arriving is an edit, and may finish the lesson.
+        let arrived = self.follow_work().map(|effects| effects.and(self.keep_lesson(storage, false)));
+        refreshed.and(arrived.unwrap_or_default())
     }
 
     /// Records whether the host keeps what is reported to it.
@@ -198,9 +193,8 @@ impl Model {
         {
             let place = work.place;
             learning.merge(work);
-            if resumes {
-                effects = Some(self.resume(place, Origin::Host));
-            }
+            effects =
+                if resumes { Some(self.show_place(place.into(), Origin::Host)) } else { self.follow_work() };
         }
         for (key, work) in lessons.into_iter().filter(|(key, _)| open.as_ref() != Some(key)) {
             let mut copy = self.keeping.take(&key);
@@ -269,6 +263,13 @@ impl Model {
         let solution_alone =
             || StoredWork::new([]).with_exercise(None, Some(self.solution()?)).pack(SCORM_ROOM);
         packed.or_else(solution_alone).map(|(text, _)| text).filter(|_| !self.keeping.is_newer)
+    }
+}
+
+impl Learning {
+    /// Whether anybody has work on this lesson in the browser. It does not read the work.
+    pub(super) fn has_work_in(&self, storage: &dyn Storage) -> bool {
+        storage.keys().iter().any(|item| item.starts_with(&[ITEM, &self.keys.lesson].concat()))
     }
 }
 

@@ -1,23 +1,23 @@
-//! The user's position in a lesson, and the saved runs of other steps.
+//! The user's position in a lesson, and what the stage shows of it.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::state::layout::{Guidance, Task};
 use netsplit_scenarios::document::run_record::RunRecord;
-use netsplit_scenarios::lesson::Control;
 use netsplit_scenarios::lesson::admit::differences;
 use netsplit_scenarios::lesson::beats::{Beat, beats};
-use netsplit_scenarios::lesson::content::{Block, Lesson, LessonPlace, Predict, Step};
+use netsplit_scenarios::lesson::content::{Block, Goal, Lesson, LessonPlace, Predict, Step};
 use netsplit_scenarios::lesson::own::OwnLesson;
 use netsplit_scenarios::lesson::student::Student;
 use netsplit_sim::history::Moment;
 use netsplit_sim::run::Run;
-use netsplit_sim::time::SimTime;
 
 use super::answers::Keys;
-use super::change::{LessonChange, Spot};
+use super::change::{Bookmark, Spot};
 use super::goal_progress::Goals;
+use super::returning::Awaited;
+use super::staging::Staging;
 use super::students::Attendance;
 use super::work::WorkingCopy;
 use crate::state::session::Session;
@@ -30,17 +30,18 @@ pub struct Learning {
     pub(crate) own: Option<Rc<OwnLesson>>,
     student: Option<Student>,
     pub(super) attendance: Attendance,
-    /// The step that is shown.
-    pub(crate) step: usize,
+    /// The beat that is shown.
+    bookmark: Bookmark,
     /// The step whose run is shown; `None` while the page shows another run.
     pub(crate) shows: Option<usize>,
-    /// The beat that each visited step has reached.
-    pub(crate) reached: BTreeMap<usize, usize>,
-    /// Whether the beat is still to be taken from the stored work, as after a reload.
-    pub(super) resumes_beat: bool,
-    /// Set while the step is still to be taken from the stored work too: the number of edits when the lesson opened.
-    /// A user who has done anything since stays on the step that is shown.
-    pub(super) resumes_after: Option<u64>,
+    /// What the beat has put on the stage; `None` once a link, a prediction or a hint has put a run there.
+    pub(super) staged: Option<Staging>,
+    /// The run that was shown when it was last looked at, to notice the student's changes.
+    pub(super) noted_run: Option<Rc<RunRecord>>,
+    /// What is still to be taken from the saved work.
+    pub(super) awaited: Option<Awaited>,
+    /// Set when work has come from elsewhere, until the stage has followed: the place that it has.
+    pub(super) arrived: Option<Bookmark>,
     /// The user's predictions, answers and proofs.
     pub(crate) work: WorkingCopy,
     pub(crate) keys: Keys,
@@ -54,8 +55,8 @@ pub struct Learning {
     pub(crate) reveals: Option<Spot>,
     /// Whether the reader has acted on the run from the text since the beat began.
     pub(super) has_acted: bool,
-    /// Runs of other steps as they were left, each with the step that showed it.
-    left: BTreeMap<usize, (usize, Session)>,
+    /// The sessions of other runs, by their first step, for their branches and their Undo.
+    left: BTreeMap<usize, Session>,
 }
 
 impl Learning {
@@ -68,11 +69,12 @@ impl Learning {
             own,
             student,
             attendance: Attendance::default(),
-            step: 0,
+            bookmark: Bookmark::default(),
             shows: None,
-            reached: BTreeMap::new(),
-            resumes_beat: false,
-            resumes_after: None,
+            staged: None,
+            noted_run: None,
+            awaited: None,
+            arrived: None,
             work: WorkingCopy::default(),
             stored_edits: None,
             has_checked_proofs: false,
@@ -94,30 +96,47 @@ impl Learning {
 
     /// Zero-based index of the current step.
     pub fn step(&self) -> usize {
-        self.step
+        self.bookmark.step
+    }
+
+    /// The current step and beat.
+    pub fn bookmark(&self) -> Bookmark {
+        self.bookmark
     }
 
     /// The content of the current step.
     pub fn shown(&self) -> &Step {
-        &self.lesson.steps[self.step]
+        &self.lesson.steps[self.step()]
     }
 
     /// The beats of the current step, and the index of the one that is shown.
     pub fn beats(&self) -> (Vec<Beat>, usize) {
-        let beats = beats(self.shown());
-        let shown = self.reached.get(&self.step).map_or(0, |beat| (beats.len() - 1).min(*beat));
-        (beats, shown)
+        (beats(self.shown()), self.bookmark.beat)
+    }
+
+    /// The blocks of the current beat.
+    pub(super) fn blocks(&self) -> &[Block] {
+        let (beats, shown) = self.beats();
+        &self.shown().body[beats[shown].blocks.clone()]
+    }
+
+    /// The goals of the current beat that are not met.
+    pub(super) fn open_goals(&self) -> Vec<&Goal> {
+        let is_here = |goal: &Goal| {
+            self.blocks().iter().any(|it| matches!(it, Block::Goal(it) if it.name == goal.name))
+        };
+        let goals = self.lesson.goals().zip(self.goals.states());
+        goals
+            .filter(|(_, state)| state.met.is_none())
+            .map(|((_, goal), _)| goal)
+            .filter(|goal| is_here(goal))
+            .collect()
     }
 
     /// Whether the current beat waits for an answer, or is only read.
     pub(crate) fn task(&self) -> Task {
-        let (beats, shown) = self.beats();
         let asks = |block: &Block| matches!(block, Block::Predict(_) | Block::Goal(_) | Block::Question(_));
-        if self.shown().body[beats[shown].blocks.clone()].iter().any(asks) {
-            Task::Answer
-        } else {
-            Task::Read
-        }
+        if self.blocks().iter().any(asks) { Task::Answer } else { Task::Read }
     }
 
     /// What the current beat uses.
@@ -129,11 +148,11 @@ impl Learning {
         }
     }
 
-    /// Whether the current beat is about the run, or the reader has acted on that from an earlier beat.
+    /// Whether the current beat is about the run, or the reader has acted on that or opened another one.
     pub(crate) fn needs_stage(&self) -> bool {
         let (beats, shown) = self.beats();
-        let intro = if (self.step, shown) == (0, 0) { &self.lesson.intro[..] } else { &[] };
-        self.has_acted || beats[shown].needs_stage(self.shown(), intro)
+        let intro = if (self.step(), shown) == (0, 0) { &self.lesson.intro[..] } else { &[] };
+        self.has_acted || !self.shows_its_run() || beats[shown].needs_stage(self.shown(), intro)
     }
 
     /// Whether the step has come to a goal that is met with faults.
@@ -144,71 +163,70 @@ impl Learning {
         self.shown().body[..beats[shown].blocks.end].iter().any(has_faults)
     }
 
-    /// The way to the next beat or step; `None` at the end of the lesson.
-    pub fn next(&self) -> Option<LessonChange> {
-        let (beats, beat) = self.beats();
-        let next_step =
-            (self.step + 1 < self.lesson.steps.len()).then_some(LessonChange::Step(self.step + 1));
-        (beat + 1 < beats.len()).then_some(LessonChange::Beat(beat + 1)).or(next_step)
+    /// The next beat; `None` at the end of the lesson.
+    pub fn next(&self) -> Option<Bookmark> {
+        let Bookmark { step, beat } = self.bookmark;
+        let candidates = [Bookmark { step, beat: beat + 1 }, Bookmark { step: step + 1, beat: 0 }];
+        candidates.into_iter().find(|place| self.nearest(*place) == *place)
     }
 
-    /// The way to the previous beat or step; `None` at the start of the lesson.
-    pub fn back(&self) -> Option<LessonChange> {
-        let previous_step = self.step.checked_sub(1).map(LessonChange::Step);
-        self.beats().1.checked_sub(1).map(LessonChange::Beat).or(previous_step)
+    /// The previous beat; `None` at the start of the lesson.
+    pub fn back(&self) -> Option<Bookmark> {
+        match self.bookmark {
+            Bookmark { step, beat: 0 } => {
+                Some(self.nearest(Bookmark { step: step.checked_sub(1)?, beat: usize::MAX }))
+            }
+            Bookmark { step, beat } => Some(Bookmark { step, beat: beat - 1 }),
+        }
+    }
+
+    /// The place itself if the lesson has it, or else the last step or the last beat.
+    pub(super) fn nearest(&self, place: Bookmark) -> Bookmark {
+        let step = place.step.min(self.lesson.steps.len() - 1);
+        Bookmark { step, beat: place.beat.min(beats(&self.lesson.steps[step]).len() - 1) }
+    }
+
+    /// The beat that has this goal.
+    pub(super) fn place_of_goal(&self, name: &str) -> Option<Bookmark> {
+        let (step, _) = self.lesson.goal(name).ok()?;
+        let content = &self.lesson.steps[step];
+        let is_it = |block: &Block| matches!(block, Block::Goal(goal) if goal.name == name);
+        let beat = beats(content).into_iter().position(|beat| content.body[beat.blocks].iter().any(is_it))?;
+        Some(Bookmark { step, beat })
+    }
+
+    /// Shows the text of another beat.
+    pub(super) fn turn_to(&mut self, place: Bookmark) {
+        (self.bookmark, self.has_acted) = (self.nearest(place), false);
     }
 
     /// Records the step and the beat, for the next visit.
     pub(super) fn note_place(&mut self) {
-        self.resumes_beat = false;
-        self.work.edit().place = (self.step, self.beats().1);
-    }
-
-    /// Where the earlier steps of this run have left it.
-    pub(super) fn end_of_earlier_steps(&self) -> Option<SimTime> {
-        let earlier = &self.lesson.steps[self.lesson.run_of(self.step)..self.step];
-        earlier.iter().rev().find_map(|step| end_of(step, &beats(step)))
+        self.work.edit().place = (self.bookmark.step, self.bookmark.beat);
     }
 
     /// Forgets the work and the runs.
     pub(super) fn start_again(&mut self) {
         self.work.edit().start_again();
         self.show_proofs();
-        (self.shows, self.reached, self.left) = Default::default();
+        (self.shows, self.left) = Default::default();
     }
 
-    /// The moment that the current beat leads to, or else the latest one before it.
-    pub(crate) fn end_of_beat(&self) -> Option<SimTime> {
-        let (beats, shown) = self.beats();
-        end_of(self.shown(), &beats[..=shown])
-    }
-
-    /// The last prediction up to the current beat whose answer is shown, and the moment that the text has come to.
-    pub(super) fn last_answered(&self) -> Option<(&Predict, SimTime)> {
-        let (beats, shown) = self.beats();
-        let is_answered = |spot: &Spot| self.predicted(*spot).is_some_and(|said| said.right.is_some());
-        let spots = (0..beats[shown].blocks.end).rev().map(|block| Spot { step: self.step, block });
-        let (spot, predict) = spots.filter(is_answered).find_map(|spot| Some((spot, self.predict(spot)?)))?;
-        let later = beats[..=shown].iter().filter(|beat| beat.blocks.start > spot.block);
-        Some((predict, later.rev().find_map(cued_time).unwrap_or(predict.at)))
-    }
-
-    /// Turns to the beat of the current step that has this goal, if any has.
-    pub(crate) fn turn_to_goal(&mut self, name: &str) {
-        let is_it = |block: &Block| matches!(block, Block::Goal(goal) if goal.name == name);
-        let beat =
-            beats(self.shown()).into_iter().position(|beat| self.shown().body[beat.blocks].iter().any(is_it));
-        self.reached.extend(beat.map(|beat| (self.step, beat)));
+    /// Forgets the runs that the student has changed in the current step.
+    pub(super) fn forget_runs_of_step(&mut self) {
+        for beat in 0..self.beats().0.len() {
+            self.work.edit().runs.remove(&Bookmark { beat, ..self.bookmark }.key());
+        }
     }
 
     /// The current position, in the form used in links.
     pub fn place(&self) -> LessonPlace {
-        LessonPlace { name: self.lesson.name.clone(), step: Some(self.step as u16 + 1) }
+        LessonPlace { name: self.lesson.name.clone(), step: Some(self.step() as u16 + 1) }
     }
 
     /// Whether the page shows the run of this step.
     pub fn shows_its_run(&self) -> bool {
-        self.shows == Some(self.lesson.run_of(self.step))
+        self.shows == Some(self.lesson.run_of(self.step()))
     }
 
     /// The state of the goals.
@@ -235,8 +253,8 @@ impl Learning {
     }
 
     /// The same for the predictions above this block.
-    pub fn predicts_before(&self, block: usize) -> bool {
-        (0..block).map(|block| Spot { step: self.step, block }).any(|spot| {
+    pub(super) fn predicts_before(&self, block: usize) -> bool {
+        (0..block).map(|block| Spot { step: self.step(), block }).any(|spot| {
             self.predict(spot).is_some() && self.predicted(spot).is_none_or(|said| said.right.is_none())
         })
     }
@@ -246,7 +264,7 @@ impl Learning {
         self.lesson.record(step, self.student()).ok()
     }
 
-    /// Returns whether a run is this step's own, or qualifies for one of its goals.
+    /// For a link that does not say so: whether its run is this step's own, or qualifies for one of its goals.
     pub(crate) fn is_about(&self, run_of: usize, record: &RunRecord) -> bool {
         let Some(ours) = self.original(run_of).map(with_wall_lines) else { return false };
         let mut here = self.lesson.goals().filter(|(step, _)| self.lesson.run_of(*step) == run_of);
@@ -267,31 +285,20 @@ impl Learning {
         self.goals.follow(&self.lesson, self.student.as_ref(), run_of, shown, goes_on)
     }
 
-    /// Saves the run that was shown, in case the user returns to it.
+    /// Keeps the session that was shown, in case the user returns to its run.
     pub(crate) fn keep(&mut self, mut session: Session) {
         if let Some(run_of) = self.shows.take() {
             session.put_away();
-            self.left.insert(run_of, (self.step, session));
+            self.left.insert(run_of, session);
         }
+        (self.reveals, self.staged) = (None, None);
         self.goals.forget_run();
     }
 
-    /// Restores a saved run, if there is one, with the step that showed it last.
-    pub(crate) fn come_back(&mut self, run_of: usize) -> Option<(usize, Session)> {
-        let (step, mut session) = self.left.remove(&run_of)?;
+    /// The session that was kept for a run, if there is one.
+    pub(crate) fn come_back(&mut self, run_of: usize) -> Option<Session> {
+        let mut session = self.left.remove(&run_of)?;
         session.take_up();
-        Some((step, session))
-    }
-}
-
-fn end_of(step: &Step, beats: &[Beat]) -> Option<SimTime> {
-    let cued = beats.iter().rev().find_map(cued_time);
-    cued.or_else(|| step.stage.as_ref().and_then(|stage| stage.play.or(stage.at)))
-}
-
-fn cued_time(beat: &Beat) -> Option<SimTime> {
-    match beat.cue {
-        Some(Control::Go(at) | Control::Play(Some(at))) => Some(at),
-        _ => None,
+        Some(session)
     }
 }

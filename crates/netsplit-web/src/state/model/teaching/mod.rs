@@ -3,9 +3,11 @@
 //! | concept | module |
 //! |---|---|
 //! | opening a lesson, and inline controls in its prose | here |
-//! | its steps and their runs | `steps` |
+//! | what the stage shows at a beat | `staging` |
+//! | going to a beat, also when saved work arrives | `steps`, `returning` |
 //! | its predictions | `predictions` |
 //! | its goals: which are met, and the links that prove it | `goals`, [`goal_progress`] |
+//! | what the stage offers for a goal, and its hint | `allowed`, `hints` |
 //! | the user's position and answers | [`learning`], [`answers`] |
 //! | keeping the answers for the next visit | `work`, `stored_work`, `keeping`, `versions`, [`not_kept`] |
 //! | whose they are | [`students`] |
@@ -14,17 +16,21 @@
 //! | opening and editing a teacher's own lesson | `own_lesson`, [`editing`] |
 //! | its commands and reported results | [`change`] |
 
+mod allowed;
 pub mod answers;
 pub mod change;
 pub mod editing;
 pub mod goal_progress;
 mod goals;
+mod hints;
 mod interactions;
 pub(super) mod keeping;
 pub mod learning;
 pub mod not_kept;
 pub(crate) mod own_lesson;
 mod predictions;
+mod returning;
+mod staging;
 mod steps;
 mod stored_work;
 pub mod students;
@@ -42,13 +48,16 @@ use netsplit_scenarios::lesson::content::LessonPlace;
 use netsplit_scenarios::lesson::own::{self, OwnLesson};
 use netsplit_scenarios::lesson::student::Student;
 use netsplit_scenarios::lesson::{Control, LessonItem, find};
+use netsplit_scenarios::link::Position;
 use netsplit_scenarios::link::fragment::{Fragment, Source};
 use netsplit_sim::id::Step;
 use netsplit_sim::intervention::Intervention;
 use netsplit_words::say;
 
-use self::change::{GoalMet, LessonChange};
+use self::change::{Bookmark, GoalMet, LessonChange};
 use self::learning::Learning;
+use self::returning::Awaited;
+use self::staging::{RunAt, is_same_run};
 use super::{Effects, Model, Ui};
 use crate::parts::WORK;
 use crate::state::msg::{Msg, Origin, Panel, Selection};
@@ -70,6 +79,11 @@ impl Model {
     /// Whether a prediction of the lesson's step is still open.
     pub fn predicts(&self) -> bool {
         self.lesson.as_ref().is_some_and(Learning::predicts)
+    }
+
+    /// Whether a figure at this position of the step would give away a prediction above it. Its author sees it at once.
+    pub fn hides_figure(&self, block: usize) -> bool {
+        self.lesson_draft.is_none() && self.lesson().is_some_and(|learning| learning.predicts_before(block))
     }
 
     /// The available panels. They include the lesson panel while a lesson is open and the code panel for a
@@ -124,19 +138,40 @@ impl Model {
             Err(sentence) => return self.ui.refuse(&sentence),
         };
         let step = place.step.map_or(0, |step| usize::from(step) - 1);
-        if fragment.source == Source::Bare {
-            // The browser's Back button must be able to reach the first step.
-            let resumes = place.step.is_none() && (is_new || origin == Origin::Inside);
-            return if resumes { self.resume_lesson(origin) } else { self.enter(step, origin) };
+        let beat = fragment.beat.map(|beat| usize::try_from(beat.saturating_sub(1)).unwrap_or(usize::MAX));
+        if fragment.source != Source::Bare {
+            return self.show_linked_run(step, beat, fragment, origin);
         }
+        // The browser's Back button must be able to reach the first step.
+        if place.step.is_none() && (is_new || origin == Origin::Inside) {
+            return self.resume_lesson(origin);
+        }
+        self.show_place(Bookmark { step, beat: beat.unwrap_or(0) }, origin)
+    }
+
+    /// Shows the run of a link beside the text of its step.
+    fn show_linked_run(
+        &mut self,
+        step: usize,
+        beat: Option<usize>,
+        fragment: Fragment,
+        origin: Origin,
+    ) -> Effects {
         let goal = fragment.goal.clone();
         let effects = self.open_run(fragment, origin);
         if let Some(learning) = &mut self.lesson {
-            (learning.step, learning.resumes_beat) = (step, goal.is_none());
-            goal.iter().for_each(|goal| learning.turn_to_goal(goal));
-            // A run that qualifies for one of the step's goals, or is the step's own, is treated as the step's run.
-            let run_of = learning.lesson().run_of(step);
-            learning.shows = learning.is_about(run_of, self.sides.active.record()).then_some(run_of);
+            let of_goal = goal.and_then(|goal| learning.place_of_goal(&goal)).filter(|it| it.step == step);
+            let named = beat.map(|beat| Bookmark { step, beat }).or(of_goal);
+            let current = Some(learning.bookmark()).filter(|it| it.step == step);
+            learning.turn_to(named.or(current).unwrap_or(Bookmark { step, beat: 0 }));
+            learning.awaited = named.is_none().then_some(Awaited::Beat);
+            if beat.is_some() {
+                learning.note_place();
+            }
+            let (run_of, record) = (learning.lesson().run_of(step), self.sides.active.shared_record());
+            let is_steps_run = (beat.is_some() && effects.link) || learning.is_about(run_of, record);
+            learning.shows = is_steps_run.then_some(run_of);
+            learning.noted_run = Some(Rc::clone(record));
         }
         self.ui.open(Panel::Lesson);
         effects
@@ -167,6 +202,7 @@ impl Model {
             self.replace_lesson(Some(Learning::new(lesson, own, student)));
             self.lesson_draft = None;
         }
+        self.lesson.iter_mut().for_each(|learning| learning.awaited = None);
         // The lesson says what to look at from now on.
         self.ui.notices.retain(|notice| notice.offers.is_empty());
         Ok(is_new)
@@ -183,8 +219,16 @@ impl Model {
         // A lesson is about the first of two runs.
         self.take_up(Side::First);
         if let Some(learning) = &mut self.lesson {
-            learning.has_acted |=
-                matches!(change, LessonChange::Do(_) | LessonChange::Reveal(_) | LessonChange::Again);
+            let is_turn = matches!(change, LessonChange::Next | LessonChange::Back);
+            if is_turn && learning.is_loading() {
+                return Ok(Effects::default());
+            }
+            // A student who does more than turn pages stays here when the saved place arrives.
+            learning.awaited.take_if(|awaited| !is_turn || *awaited == Awaited::Beat);
+            learning.has_acted |= matches!(
+                change,
+                LessonChange::Do(_) | LessonChange::Hint(..) | LessonChange::Reveal(_) | LessonChange::Again
+            );
         }
         Ok(match change {
             LessonChange::Open(place) => {
@@ -192,16 +236,10 @@ impl Model {
                     self.lesson.as_ref().and_then(|open| open.student().map(|who| who.id().to_owned()));
                 self.open_lesson(&place, Fragment { student, ..Fragment::default() }, Origin::Inside)
             }
-            LessonChange::Step(step) => self.enter(step, Origin::Inside),
-            LessonChange::Beat(beat) => self.turn_to(beat),
-            LessonChange::Next | LessonChange::Back => {
-                let way = if change == LessonChange::Next { Learning::next } else { Learning::back };
-                return self
-                    .lesson
-                    .as_ref()
-                    .and_then(way)
-                    .map_or(Ok(Effects::default()), |to| self.change_lesson(to));
-            }
+            LessonChange::Step(step) => self.show_place(Bookmark { step, beat: 0 }, Origin::Inside),
+            LessonChange::Beat(beat) => self.turn(&|it| Some(Bookmark { beat, ..it.bookmark() })),
+            LessonChange::Next => self.turn(&Learning::next),
+            LessonChange::Back => self.turn(&Learning::back),
             LessonChange::Again => self.begin_step_again(),
             LessonChange::Choose(spot, choice) => self.choose(spot, choice),
             LessonChange::Reveal(spot) => self.reveal(spot),
@@ -223,9 +261,12 @@ impl Model {
             LessonChange::StartAgain => {
                 self.lesson.iter_mut().for_each(Learning::start_again);
                 self.ui.dialog = None;
-                self.enter(0, Origin::Inside)
+                self.show_place(Bookmark::default(), Origin::Inside)
             }
             LessonChange::Do(control) => self.control(control),
+            LessonChange::Hint(goal, index) => {
+                self.follow_hint(&goal, index).unwrap_or_else(|error| self.ui.refuse(&error.to_string()))
+            }
             LessonChange::Edit(edit) => self.edit_lesson(edit)?,
             LessonChange::Close => {
                 WORK.get().iter().for_each(|part| (part.offer_file)(self));
@@ -235,6 +276,10 @@ impl Model {
                 self.ui.show(Ui::put_lesson_away)
             }
         })
+    }
+
+    fn turn(&mut self, way: &dyn Fn(&Learning) -> Option<Bookmark>) -> Effects {
+        self.lesson().and_then(way).map(|place| self.show_place(place, Origin::Inside)).unwrap_or_default()
     }
 
     /// Runs an inline control from the prose, as if the user had performed the action.
@@ -284,16 +329,29 @@ impl Model {
         effects
     }
 
-    /// Adds the lesson to a fragment for the current run. For a step's unmodified run, the lesson alone identifies it.
+    /// Adds the lesson and the beat to a fragment for the current run.
     pub(super) fn with_lesson(&self, mut fragment: Fragment) -> Fragment {
         let Some(learning) = &self.lesson else { return fragment };
-        let unmoved = (fragment.t, fragment.step) == (None, None) && fragment.versus.is_none();
-        if unmoved && learning.shows_its_run() {
-            let original = learning.original(learning.step()).map(with_wall_lines);
-            if original.is_some_and(|original| original == *self.sides.active.record()) {
-                (fragment.source, fragment.seed) = (Source::Bare, None);
+        let record = self.sides.active.record();
+        // A new entry of the browser's history has no position, and neither has a run at its start.
+        let is_new_entry = |staged: &RunAt| {
+            let is_at_start = self.sides.active.position() == Position::default();
+            (fragment.t, fragment.step) == (None, None)
+                && (!is_at_start || staged.at.is_none_or(|at| at.0 == 0))
+        };
+        let staged = learning.staged.as_ref().map(|it| &it.run).filter(|it| is_same_run(&it.record, record));
+        // A reload must show where the beat leads. For the lesson's own run, the place alone says that.
+        if let Some(staged) =
+            staged.filter(|it| fragment.versus.is_none() && (self.playback.is_moving() || is_new_entry(it)))
+        {
+            (fragment.t, fragment.step, fragment.h) = (staged.at.map(|at| at.0 / 1_000), None, None);
+            if learning.original(learning.step()).is_some_and(|own| with_wall_lines(own) == *record) {
+                fragment = Fragment { unknown: fragment.unknown, ..Fragment::default() };
             }
         }
+        let beat = learning.bookmark().beat;
+        let names_beat = if fragment.source == Source::Bare { beat > 0 } else { learning.shows_its_run() };
+        fragment.beat = names_beat.then_some(beat as u64 + 1);
         fragment.lesson = Some(learning.place());
         learning.own.iter().for_each(|own| own.attach_to(&mut fragment));
         fragment.student = learning.student().map(|student| student.id().to_owned());

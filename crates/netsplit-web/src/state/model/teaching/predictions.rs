@@ -4,8 +4,6 @@ use netsplit_words::say;
 
 use super::super::{Address, Effects, Model};
 use super::change::Spot;
-use super::steps::session_of;
-use crate::state::wall_lines::with_wall_lines;
 
 impl Model {
     pub(super) fn choose(&mut self, spot: Spot, choice: usize) -> Effects {
@@ -25,40 +23,19 @@ impl Model {
         let Some(learning) = &mut self.lesson else { return Effects::default() };
         let Some(predict) = learning.predict(spot).cloned() else { return Effects::default() };
         let record = learning.lesson().revealing(spot.step, &predict, learning.student());
-        let run_of = learning.lesson().run_of(spot.step);
-        learning.reveals = Some(spot);
         let attempts = learning.attempts_mut(spot);
         attempts.first = attempts.counted();
-        match record {
-            Err(error) => return self.ui.refuse(&error.to_string()),
-            Ok(record) if learning.shows == Some(run_of) => self.take_record(record),
-            Ok(record) => match session_of(record) {
-                Err(error) => return self.ui.refuse(&error.to_string()),
-                Ok(session) => {
-                    self.show_session(session);
-                    if let Some(learning) = &mut self.lesson {
-                        learning.shows = Some(run_of);
-                    }
-                }
-            },
+        // The answer takes the place of what the student has tried before it.
+        let beat = learning.bookmark().key();
+        learning.work.edit().runs.remove(&beat);
+        if let Err(error) = record.and_then(|record| self.show_run(record)) {
+            return self.ui.refuse(&error.to_string());
+        }
+        if let Some(learning) = &mut self.lesson {
+            learning.reveals = Some(spot);
         }
         self.go_at_once(predict.from.unwrap_or_default());
         Effects { link: true, address: Address::Replace, ..self.hurry_to(predict.at) }
-    }
-
-    /// After an earlier visit, the text shows the answer to a prediction. This shows its run too, unless the reader has
-    /// one of their own.
-    pub(super) fn show_answered(&mut self) -> Option<Effects> {
-        let learning = self.lesson().filter(|learning| learning.shows_its_run())?;
-        let ((predict, at), step) = (learning.last_answered()?, learning.step());
-        if with_wall_lines(learning.original(step)?) != *self.sides.active.record() {
-            return None;
-        }
-        match learning.lesson().revealing(step, predict, learning.student()) {
-            Ok(record) => self.take_record(record),
-            Err(error) => return Some(self.ui.refuse(&error.to_string())),
-        }
-        Some(Effects { link: true, address: Address::Replace, ..self.go_at_once(at) })
     }
 
     /// Reveals the outcome once the run reaches the time at which the prediction is checked.

@@ -75,6 +75,10 @@ impl StoredWork {
             if packed.len() <= room {
                 return Some((packed, left_out));
             }
+            // Unfinished attempts earn nothing, and the teacher never sees them.
+            if self.lessons.values_mut().any(|work| !std::mem::take(&mut work.runs).is_empty()) {
+                continue;
+            }
             let answers = self.lessons.values_mut().flat_map(|work| &mut work.answers);
             left_out.push(clear_longest(answers).or_else(|| {
                 let proofs = self.lessons.values_mut().flat_map(|work| &mut work.proofs);

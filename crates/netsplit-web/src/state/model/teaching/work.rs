@@ -19,6 +19,9 @@ pub(crate) struct Work {
     pub(crate) answers: BTreeMap<String, String>,
     /// By the name of the goal.
     pub(crate) proofs: BTreeMap<String, Proof>,
+    /// By the key of their beat: runs that the student has changed for an open goal, or as the text suggests.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) runs: BTreeMap<String, Proof>,
     /// Set for a teacher's own lesson, except in a package.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) outline: Option<Outline>,
@@ -40,7 +43,7 @@ pub(crate) struct Attempts {
     pub(crate) is_revealed: bool,
 }
 
-/// The run that met a goal, in this edition of the lesson.
+/// The run that met a goal, or another run of the student, in this edition of the lesson.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Proof {
     pub(crate) edition: String,
@@ -71,12 +74,14 @@ impl Work {
         add_missing(&mut self.predictions, other.predictions, &|_| true);
         add_missing(&mut self.answers, other.answers, &|_| true);
         add_missing(&mut self.proofs, other.proofs, &|_| true);
+        add_missing(&mut self.runs, other.runs, &|_| true);
     }
 
     /// Forgets everything but the name and the first attempts.
     pub(super) fn start_again(&mut self) {
         self.answers.clear();
         self.proofs.clear();
+        self.runs.clear();
         for attempts in self.predictions.values_mut() {
             (attempts.choice, attempts.is_revealed) = (None, false);
         }
@@ -126,6 +131,7 @@ impl WorkingCopy {
         merge(&mut ours.predictions, &base.predictions, &stored.predictions);
         merge(&mut ours.answers, &base.answers, &stored.answers);
         merge(&mut ours.proofs, &base.proofs, &stored.proofs);
+        merge(&mut ours.runs, &base.runs, &stored.runs);
         for (key, attempts) in &mut ours.predictions {
             attempts.first = stored.predictions.get(key).and_then(|it| it.first).or(attempts.first);
         }

@@ -98,6 +98,6 @@ impl Model {
         learning.work.edit().fill_from(work);
         learning.show_proofs();
         learning.confirm_student();
-        self.resume(place, Origin::Host).and(self.refresh())
+        self.show_place(place.into(), Origin::Host).and(self.refresh())
     }
 }
