@@ -52,6 +52,7 @@ use netsplit_scenarios::link::Position;
 use netsplit_scenarios::link::fragment::{Fragment, Source};
 use netsplit_sim::id::Step;
 use netsplit_sim::intervention::Intervention;
+use netsplit_sim::time::SimTime;
 use netsplit_words::say;
 
 use self::change::{Bookmark, GoalMet, LessonChange};
@@ -329,22 +330,25 @@ impl Model {
         effects
     }
 
+    /// The beat's run and moment, if a link must name these instead of the cursor: while the run plays there, and in
+    /// a new entry of the browser's history, which has no position. A link with a fingerprint is about the cursor.
+    fn destination_for(&self, fragment: &Fragment) -> Option<&RunAt> {
+        let staged = &self.lesson()?.staged.as_ref()?.run;
+        let is_rewound =
+            self.sides.active.position() == Position::default() && staged.at > Some(SimTime::ZERO);
+        let is_new_entry = (fragment.t, fragment.step) == (None, None) && !is_rewound;
+        let is_arriving = is_new_entry || (self.playback.is_moving() && fragment.h.is_none());
+        let is_unchanged =
+            fragment.versus.is_none() && is_same_run(&staged.record, self.sides.active.record());
+        (is_arriving && is_unchanged).then_some(staged)
+    }
+
     /// Adds the lesson and the beat to a fragment for the current run.
     pub(super) fn with_lesson(&self, mut fragment: Fragment) -> Fragment {
         let Some(learning) = &self.lesson else { return fragment };
-        let record = self.sides.active.record();
-        // A new entry of the browser's history has no position, and neither has a run at its start.
-        let is_new_entry = |staged: &RunAt| {
-            let is_at_start = self.sides.active.position() == Position::default();
-            (fragment.t, fragment.step) == (None, None)
-                && (!is_at_start || staged.at.is_none_or(|at| at.0 == 0))
-        };
-        let staged = learning.staged.as_ref().map(|it| &it.run).filter(|it| is_same_run(&it.record, record));
-        // A reload must show where the beat leads. For the lesson's own run, the place alone says that.
-        if let Some(staged) =
-            staged.filter(|it| fragment.versus.is_none() && (self.playback.is_moving() || is_new_entry(it)))
-        {
-            (fragment.t, fragment.step, fragment.h) = (staged.at.map(|at| at.0 / 1_000), None, None);
+        if let Some(RunAt { record, at }) = self.destination_for(&fragment) {
+            (fragment.t, fragment.step, fragment.h) = (at.map(|at| at.0 / 1_000), None, None);
+            // The place alone identifies the lesson's own run.
             if learning.original(learning.step()).is_some_and(|own| with_wall_lines(own) == *record) {
                 fragment = Fragment { unknown: fragment.unknown, ..Fragment::default() };
             }
