@@ -34,6 +34,10 @@ pub struct Offer {
 pub enum OfferKind {
     /// It is complete.
     Whole,
+    /// It crashes or restarts a server.
+    Crash,
+    /// It pauses or resumes a server.
+    Pause,
     /// It needs the voters of this server.
     Voters(NodeId),
     /// It needs those who hear this server.
@@ -51,7 +55,7 @@ impl Offer {
     pub fn subject(&self) -> Option<NodeId> {
         match self.kind {
             OfferKind::Voters(server) | OfferKind::Hearers(server) => Some(server),
-            OfferKind::Whole | OfferKind::Late => None,
+            OfferKind::Whole | OfferKind::Crash | OfferKind::Pause | OfferKind::Late => None,
         }
     }
 
@@ -137,14 +141,23 @@ impl Entry {
         Self { has_audience: true, ..Self::whole(blanks, is_usual) }
     }
 
-    fn offer(&self, form: &Form, server: NodeId) -> Offer {
+    fn offer(&self, form: &Form, server: NodeId, status: Status) -> Offer {
         let line = form.written(&self.blanks);
         let kind = match form.clauses {
-            _ if !self.has_audience => return Offer::new(line, OfferKind::Whole, self.is_usual),
+            _ if !self.has_audience => return Offer::new(line, kind_of_whole(form, status), self.is_usual),
             Clauses::Voters => OfferKind::Voters(server),
             _ => OfferKind::Hearers(server),
         };
         Offer::new(line + form.clauses.opening().as_str(), kind, self.is_usual)
+    }
+}
+
+/// What a complete line of this form does to a server with this status.
+fn kind_of_whole(form: &Form, status: Status) -> OfferKind {
+    match (form.kind, status, form.stops) {
+        (Kind::Fault, _, Status::Paused) | (Kind::Fault, Status::Paused, Status::Up) => OfferKind::Pause,
+        (Kind::Fault | Kind::LostDisk, ..) => OfferKind::Crash,
+        _ => OfferKind::Whole,
     }
 }
 
@@ -157,7 +170,9 @@ pub fn of_server(draft: &Draft, run: &dyn Run, server: NodeId) -> Vec<Vec<Offer>
             Some(_) => own_entries(draft, run, form, server),
             None => (form.menu)(&situation),
         };
-        let offers = |form: &&Form| Vec::from_iter(entries(form).iter().map(|it| it.offer(form, server)));
+        let offers = |form: &&Form| {
+            Vec::from_iter(entries(form).iter().map(|it| it.offer(form, server, situation.status)))
+        };
         Vec::from_iter(forms.flat_map(offers))
     };
     let mut faults = group(&[Kind::Fault, Kind::LostDisk]);

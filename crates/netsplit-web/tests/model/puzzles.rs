@@ -3,10 +3,11 @@
 use netsplit_scenarios::lesson::Control;
 use netsplit_scenarios::lesson::solution::{CheckRequest, check};
 use netsplit_scenarios::link::fragment::parse_fragment;
+use netsplit_sim::id::NodeId;
 use netsplit_web::state::drafts::{StoredDraft, StoredDrafts};
 use netsplit_web::state::model::sequence::SequenceChange;
 use netsplit_web::state::model::teaching::change::LessonChange;
-use netsplit_web::state::msg::Msg;
+use netsplit_web::state::msg::{Msg, Selection};
 
 use crate::sequences::Author;
 
@@ -24,6 +25,14 @@ fn a_puzzle_that_is_solved_by_pointing_has_a_short_proof_that_counts_and_opens_i
     assert!(check(&parse_fragment(&link).unwrap(), &CheckRequest::default()).unwrap().goals[0].counts());
     let teacher = Author::of_link(&link);
     assert_eq!((teacher.lines(), teacher.sequence().step()), (student.lines(), 2));
+}
+
+#[test]
+fn a_puzzle_offers_only_the_faults_that_it_allows() {
+    let mut student = Author::of_link("#lesson=puzzles/3");
+    let menu = student.menu(Selection::Node(NodeId::server(0))).unwrap();
+    let is_offered = |line| menu.groups.iter().flatten().any(|it| it.label == line && it.disabled.is_none());
+    assert_eq!(["S1 pauses", "S1 crashes", "S1 restarts"].map(is_offered), [true, false, false]);
 }
 
 #[test]

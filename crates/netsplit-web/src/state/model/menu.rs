@@ -35,6 +35,15 @@ pub enum MenuAction {
 impl Model {
     /// The menu for the selection; locked items show the reason.
     pub fn menu(&self, side: Side, scene: &Scene, of: Selection) -> Option<Menu<MenuAction>> {
+        let mut menu = self.menu_without_goal(side, scene, of)?;
+        for item in menu.groups.iter_mut().flatten().filter(|item| item.disabled.is_none()) {
+            let refusal = LESSONS.get().ok().and_then(|lessons| (lessons.refuses_item)(self, &item.action));
+            item.disabled = refusal.map(str::to_owned);
+        }
+        Some(menu)
+    }
+
+    fn menu_without_goal(&self, side: Side, scene: &Scene, of: Selection) -> Option<Menu<MenuAction>> {
         if let Some(sequence) = self.sequence() {
             return (WRITING.get().ok()?.menu)(sequence, self, of);
         }
@@ -81,7 +90,6 @@ impl Model {
             let of_rule =
                 changed_wall(&item.action).filter(|wall| owns_wall(self.sides.side(side).run(), *wall));
             let locked = lock.and_then(|lock| self.closed(lock)).or(of_rule.map(|_| wall_of_rule()));
-            let locked = locked.or_else(|| (LESSONS.get().ok()?.refuses_item)(self, &item.action));
             item.disabled = locked.map(str::to_owned).or(item.disabled.take());
         }
         Some(menu)

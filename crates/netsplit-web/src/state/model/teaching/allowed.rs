@@ -1,6 +1,7 @@
 //! While a beat has an open goal, the stage offers only the faults and requests that count for it.
 
 use netsplit_scenarios::lesson::allowed_changes::{AllowedChanges, Kind};
+use netsplit_scenarios::sequence::menus::{Offer, OfferKind};
 use netsplit_view::panels::menu::Action;
 use netsplit_words::say;
 
@@ -32,6 +33,12 @@ impl Model {
             MenuAction::View(action) => action,
             MenuAction::CrashWhileSending(_) => return self.unless_a_goal(&crashes_while_sending),
             MenuAction::AddSpares => return self.unless_a_goal(&|_| false),
+            MenuAction::Write(Offer { kind: OfferKind::Crash, .. }) => {
+                return self.unless_a_goal(&|may| may.has(Kind::Crashes));
+            }
+            MenuAction::Write(Offer { kind: OfferKind::Pause, .. }) => {
+                return self.unless_a_goal(&|may| may.has(Kind::Pauses));
+            }
             MenuAction::Explain(_) | MenuAction::Write(_) => return None,
         };
         let kind = match action {
