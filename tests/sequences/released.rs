@@ -1,5 +1,7 @@
 //! Compatibility with shared sequences: each file in `released/` is named after the commit that gave its results.
 
+use std::io::sink;
+
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::link::fragment::parse_fragment;
 use netsplit_scenarios::sequence::{self, Draft, LineStatus, link};
@@ -20,6 +22,9 @@ const RELEASED: [&str; 5] = [
     include_str!("released/6be88e08-played.jsonl"),
 ];
 
+/// From this file on, the exit code is also 1 for an inconsistent history or a lost write.
+const FIRST_JUDGING_HISTORIES: usize = 3;
+
 const PICTURES: [&str; 3] = [
     include_str!("released/6be88e08-pictures/index-1.svg"),
     include_str!("released/6be88e08-pictures/quorums-2.svg"),
@@ -32,9 +37,8 @@ fn text_of(fragment: &str) -> String {
 
 #[test]
 fn every_released_sequence_has_the_same_result_in_each_line() {
-    let rows = Vec::from_iter(RELEASED.iter().flat_map(|file| file.lines()));
-    assert!(!rows.is_empty());
-    for row in rows {
+    let rows = RELEASED.iter().enumerate().flat_map(|(file, rows)| rows.lines().map(move |row| (file, row)));
+    for (file, row) in rows {
         let row: Value = serde_json::from_str(row).unwrap();
         let text = text_of(row["link"].as_str().unwrap());
         let played = sequence::play(&text).unwrap_or_else(|mistake| panic!("{mistake}\n{text}"));
@@ -44,6 +48,10 @@ fn every_released_sequence_has_the_same_result_in_each_line() {
         let is_violated = !finished(&played.record).violations().is_empty();
         let all_hold = played.lines.iter().all(|line| line.verdict == LineStatus::Holds);
         let exit_code = match (is_violated, all_hold) {
+            _ if file >= FIRST_JUDGING_HISTORIES => {
+                let words = ["netsplit", "run", row["link"].as_str().unwrap()];
+                netsplit_cli::run(words, &mut sink(), &mut sink()) as u8
+            }
             (true, _) => 1,
             (false, true) => 0,
             (false, false) => 3,
