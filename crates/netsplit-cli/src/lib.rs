@@ -3,7 +3,7 @@
 //! | concept | module |
 //! |---|---|
 //! | commands and options | [`arguments`] |
-//! | exit statuses | [`exit`], `inconsistency` |
+//! | exit statuses | [`exit`], `inconsistency`, `expected_of_runs` |
 //! | turning input into a run, a history or solutions | `source`, `target`, `case`, `handed_in`, `fences`, `file_kind` |
 //! | which files may be replaced | `files`, `picture_folder` |
 //! | running, exporting, replaying, checking, exploring | `command`, `driver` |
@@ -31,6 +31,7 @@ mod driver;
 mod duration;
 pub mod exit;
 mod expected;
+mod expected_of_runs;
 mod explanation;
 mod fences;
 mod file_kind;

@@ -40,7 +40,7 @@ pub(crate) fn open(what: &str, set: &SetArguments, err: &mut dyn Write) -> Resul
 
 /// Like `open`, for a command that measures time or tries other runs.
 pub(crate) fn open_timed(what: &str, set: &SetArguments, err: &mut dyn Write) -> Result<Opened> {
-    timed(open(what, set, err)?, err)
+    timed(open(what, set, err)?)
 }
 
 /// A design that gets a verdict.
@@ -75,7 +75,7 @@ pub(crate) fn open_reviewed(what: &str, set: &SetArguments, err: &mut dyn Write)
 /// Like `open_timed`, for a verdict on a design. That would mislead if a file set a parameter in vain.
 pub(crate) fn open_design(what: &str, set: &SetArguments, err: &mut dyn Write) -> Result<Design> {
     let file = text(what, limits::DOCUMENT_BYTES)?;
-    let opened = timed(open_read(what, file.clone(), set, err)?, err)?;
+    let opened = timed(open_read(what, file.clone(), set, err)?)?;
     match &file {
         Some((name, text)) if !warnings::ignored_in_file(text, &opened.record.scenario).is_empty() => {
             bail!(
@@ -86,12 +86,10 @@ pub(crate) fn open_design(what: &str, set: &SetArguments, err: &mut dyn Write) -
     }
 }
 
-fn timed(opened: Opened, err: &mut dyn Write) -> Result<Opened> {
+fn timed(opened: Opened) -> Result<Opened> {
     if opened.record.scenario.extension.sequence.is_some() {
         bail!("a sequence is one run, and its time is artificial; pass it to run, check, export or picture");
     }
-    let own = if opened.item.is_none() { opened.record.expect.len() } else { 0 };
-    expected::note_skipped(own, "only for `netsplit run`", err)?;
     Ok(opened)
 }
 

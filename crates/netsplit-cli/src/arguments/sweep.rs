@@ -129,9 +129,9 @@ Examples:
 
 On a cluster, each task runs one shard: crates/netsplit-cli/CLUSTERS.md has a Slurm array and a Kubernetes job.
 
-Every run is checked as `run` checks it: its properties, its history and its writes. The scenario's expectations are
-not checked. One that expects an inconsistency or a lost write only says that these are intended. Without --vary,
-each model has a column, and by default so has linearizability.
+Every run is checked as `run` checks it: its properties, its history, its writes, and the file's expectations that
+apply to it. An inconsistency or a lost write that the scenario expects is no failure. Without --vary, each model has
+a column, and by default so has linearizability.
 
 Exit codes: 0 success, 1 some seed violates a property or a consistency model, or loses a write, 2 bad usage, or the
-files are not shards of one sweep, 3 a run did not finish, or a check gave up.";
+files are not shards of one sweep, 3 a run did not finish, a check gave up, or an expectation is not met.";

@@ -20,13 +20,15 @@ use crate::exit::Exit;
 use crate::files;
 use crate::progress::Progress;
 use crate::search_report::{SearchReport, Shrunk, Tried};
-use crate::{diagnostics, explanation, report, source};
+use crate::{diagnostics, expected, explanation, report, source};
 
 /// The number of steps between progress reports.
 const SLICE: u32 = 2_000;
 
 pub(super) fn find(arguments: &FindArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
     let source::Design { opened, doubt } = source::open_design(&arguments.what, &arguments.set, err)?;
+    let own = if opened.item.is_none() { opened.record.expect.len() } else { 0 };
+    expected::note_skipped(own, "not the goal of a search; pass the file to `netsplit run`", err)?;
     Ok(search_in(opened, arguments, out, err)?.unless(doubt, err)?)
 }
 

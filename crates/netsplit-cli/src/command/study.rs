@@ -18,11 +18,13 @@ use super::sweep::form_of;
 use crate::arguments::SweepArguments;
 use crate::correctness::Correctness;
 use crate::exit::Exit;
+use crate::expected_of_runs::Expectations;
 use crate::{diagnostics, driver, files, study_report};
 
 pub(super) fn run(
     record: &RunRecord,
     mut correctness: Correctness,
+    expected: &Expectations,
     arguments: &SweepArguments,
     measures: &[Measure],
     out: &mut dyn Write,
@@ -38,7 +40,8 @@ pub(super) fn run(
         Some(path) => Some((path, files::create(path)?)),
         None => None,
     };
-    let results = driver::results(&plan.batch());
+    let batch = plan.batch();
+    let results = driver::results(&batch);
     let grids: Vec<Grid> = measures.iter().map(|measure| plan.grid(&results, *measure)).collect();
     let sentences = sentences(&grids, limit);
     if grids.iter().flat_map(|grid| &grid.cells).all(|cell| matches!(cell, Cell::Invalid(_))) {
@@ -65,7 +68,9 @@ pub(super) fn run(
     if ignored != warnings::ignored(record) {
         diagnostics::remarks(&ignored, err)?;
     }
-    Ok(correctness.conclude(err)?.with(Exit::of_result(false, ignored.is_empty())))
+    // A point that is invalid reports itself in the table.
+    let of_expected = expected.check(batch.runs(), |run| Some(batch.task(run).ok()?.record), err)?;
+    Ok(correctness.conclude(err)?.with(of_expected).with(Exit::of_result(false, ignored.is_empty())))
 }
 
 /// The ignored settings of the first point that has any. An invalid point reports itself in the table.

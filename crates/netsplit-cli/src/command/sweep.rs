@@ -16,6 +16,7 @@ use crate::arguments::{SetArguments, SweepArguments, SweepCommand};
 use crate::correctness::Correctness;
 use crate::driver::drive;
 use crate::exit::Exit;
+use crate::expected_of_runs::Expectations;
 use crate::files;
 use crate::outliers;
 use crate::progress::Progress;
@@ -25,10 +26,12 @@ pub(super) fn run(arguments: &SweepArguments, out: &mut dyn Write, err: &mut dyn
     match (&arguments.instead, &arguments.what) {
         (Some(SweepCommand::Merge { shards, out: file }), _) => merge(shards, file.as_deref(), out),
         (None, Some(what)) => {
-            let (record, correctness) = changed(what, arguments, err)?;
+            let (record, correctness, expected) = changed(what, arguments, err)?;
             match arguments.vary.is_empty() {
-                true => swept(record, correctness, arguments, out, err),
-                false => study::run(&record, correctness, arguments, &measures(arguments)?, out, err),
+                true => swept(record, correctness, &expected, arguments, out, err),
+                false => {
+                    study::run(&record, correctness, &expected, arguments, &measures(arguments)?, out, err)
+                }
             }
         }
         (None, None) => unreachable!("a scenario is required unless a subcommand is given"),
@@ -36,16 +39,22 @@ pub(super) fn run(arguments: &SweepArguments, out: &mut dyn Write, err: &mut dyn
 }
 
 /// The scenario, with the changes that the options make to its system, and what its runs must meet.
-fn changed(what: &str, arguments: &SweepArguments, err: &mut dyn Write) -> Result<(RunRecord, Correctness)> {
+fn changed(
+    what: &str,
+    arguments: &SweepArguments,
+    err: &mut dyn Write,
+) -> Result<(RunRecord, Correctness, Expectations)> {
     let set =
         SetArguments { is_varied: !arguments.vary.is_empty(), ..arguments.system.settings(&arguments.set) };
-    let mut record = source::open_timed(what, &set, err)?.record;
+    let opened = source::open_timed(what, &set, err)?;
+    let expected = Expectations::of(&opened, &arguments.judge.judge, err)?;
+    let mut record = opened.record;
     let correctness = Correctness::new(&arguments.judge.judge, &record);
     for warning in arguments.system.apply(&mut record)? {
         writeln!(err, "netsplit: {warning}")?;
     }
     arguments.system.fault.check_starts_before(arguments.until.unwrap_or(SimTime::MAX))?;
-    Ok((record, correctness))
+    Ok((record, correctness, expected))
 }
 
 /// The measures that were asked for. A latency never stands without the share that failed.
@@ -72,6 +81,7 @@ pub(super) fn form_of(path: &Path) -> Form {
 fn swept(
     mut record: RunRecord,
     mut correctness: Correctness,
+    expected: &Expectations,
     arguments: &SweepArguments,
     out: &mut dyn Write,
     err: &mut dyn Write,
@@ -98,7 +108,8 @@ fn swept(
         rows(&plan, &seeds, &measures, Form::Csv, &mut found, out)?;
     }
     found.shortfalls.clauses().iter().try_for_each(|clause| writeln!(err, "netsplit: {clause}"))?;
-    Ok(found.correctness.conclude(err)?.with(Exit::of_settings(&record)))
+    let of_expected = expected.check(seeds.count(), |run| Some(plan.record(seeds.nth(run)?)), err)?;
+    Ok(found.correctness.conclude(err)?.with(of_expected).with(Exit::of_settings(&record)))
 }
 
 /// The results of a sweep other than its rows.

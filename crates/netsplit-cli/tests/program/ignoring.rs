@@ -26,7 +26,7 @@ fn no_part_of_the_input_is_dropped_in_silence() {
     for (command, input, expected) in [
         ("run -", read.as_str(), "The expectation of this scenario is met"),
         ("run - --set pre_vote=true", &read, "1 expectation was not checked"),
-        ("sweep - --seeds 0..1", &read, "1 expectation was not checked"),
+        ("sweep - --seeds 0..1 --judge=", &read, "1 expectation was not checked"),
         ("sweep - --seeds 0..1 --vary nodes=3 --set nodes=5", &read, "--vary replaces --set nodes=5"),
         ("sweep - --seeds 0..1 --vary nodes=3 --nodes 5 --rate 5", &read, "--vary replaces --nodes"),
         ("run -", &read.replace(r#""at_least": 0, "#, ""), "no count from 1 to 0"),

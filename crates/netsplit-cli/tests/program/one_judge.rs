@@ -87,8 +87,26 @@ fn expectations_are_checked_where_they_still_apply() {
     for command in ["run --seed 2", "run --until 2s", "run --until 4s", "run --set pre_vote=true"] {
         assert_says(3, "✗", command, &scenario);
     }
-    for command in ["run --until 500ms", "sweep --seeds 0..2"] {
+    for command in ["run --until 500ms", "sweep --seeds 0..2 --judge="] {
         assert_says(0, "1 expectation was not checked", command, &scenario);
+    }
+}
+
+#[test]
+fn many_runs_pass_only_if_they_meet_the_expectations_that_apply_to_them() {
+    let leaders =
+        |least| json!({ "together": { "name": "role", "is": "leader", "at_least": least, "at": "2s" } });
+    let status = |is| json!({ "field": { "node": "n1", "name": "status", "is": is, "at": "2s" } });
+    let expecting = |expectation| cluster(&json!({ "until": "3s", "expect": [expectation] }));
+    for command in ["sweep --seeds 5..7", "sweep --seeds 5..7 --vary nodes=3,5", "ask", "ask --seeds 5..7"] {
+        for unmet in [leaders(3), status("crashed")] {
+            assert_says(3, "does not meet an expectation", command, &expecting(unmet));
+        }
+        assert_says(0, "", command, &expecting(leaders(1)));
+    }
+    let followers = json!({ "together": { "name": "role", "is": "follower", "at_least": 2, "at": "2s" } });
+    for command in ["sweep --seeds 5..7 --vary nodes=2,3", "sweep --seeds 5..7 --nodes 2", "ask --nodes 2"] {
+        assert_says(3, "does not meet an expectation", command, &expecting(followers.clone()));
     }
 }
 

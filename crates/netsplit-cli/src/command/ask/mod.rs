@@ -23,6 +23,7 @@ use netsplit_view::stage::regions::OUTAGE;
 use crate::arguments::{AskArguments, PHASE};
 use crate::correctness::Correctness;
 use crate::exit::Exit;
+use crate::expected_of_runs::Expectations;
 use crate::requirement::{Checked, Requirement};
 use crate::target::Target;
 use crate::{driver, source};
@@ -54,6 +55,7 @@ pub(super) fn ask(arguments: &AskArguments, out: &mut dyn Write, err: &mut dyn W
         writeln!(err, "netsplit: this link compares two runs; the answer is for the first")?;
     }
     let mut correctness = Correctness::new(&arguments.judge.judge, &opened.record);
+    let expected = Expectations::of(&opened, &arguments.judge.judge, err)?;
     let until = set_up(arguments, &mut opened, err)?;
     let run = Target::settle(None, until, &mut opened).run_forward(&opened)?;
     arguments.system.fault.check_struck(&*run)?;
@@ -83,7 +85,14 @@ pub(super) fn ask(arguments: &AskArguments, out: &mut dyn Write, err: &mut dyn W
         text::write(&answer, &opened.record, graph.as_deref(), arguments.link, out)?;
     }
     answer.results.verdicts.iter().for_each(|(seed, found)| correctness.add(*seed, found));
-    let of_runs = correctness.conclude(err)?;
+    let seeds = Vec::from_iter(answer.results.verdicts.keys().copied());
+    let record_of = |run| {
+        let mut record = opened.record.clone();
+        record.set_seed(seeds[run as usize]);
+        record.set_until(until);
+        Some(record)
+    };
+    let of_runs = correctness.conclude(err)?.with(expected.check(seeds.len() as u64, record_of, err)?);
     Ok(conclude(arguments, &answer, err)?.with(of_runs).with(Exit::of_settings(&opened.record)))
 }
 
