@@ -212,3 +212,15 @@ fn a_busy_client_does_not_hide_a_quiet_one_that_is_cut_off() {
     document["load"] = json!([{ "client": "c1", "rate": 20 }]);
     says(&run(&document), &["✗ Unavailable for c2"]);
 }
+
+#[test]
+fn a_fault_is_tested_by_an_answer_that_was_sent_after_it() {
+    says(&netsplit(&["run", "#scenario=multi-paxos/hole-in-the-log&t=2000000"]), &["✓ Available"]);
+    // The write takes four hops of 15 ms, so its answer is under way after 55 ms.
+    for (millis, verdict) in [(1_005, "✓ Available"), (1_055, "– No answer since the fault")] {
+        let script = [write(1_000, "c1", 1), at(millis, json!({ "crash": "n3" }))];
+        let mut document = cluster("quorum-replication", &json!({}), &script);
+        document["network"] = json!({ "link": { "delay": { "constant": "15ms" } } });
+        says(&run(&document), &[verdict]);
+    }
+}

@@ -7,6 +7,7 @@ use netsplit_scenarios::registry::judge;
 use netsplit_scenarios::subject::Subject;
 use netsplit_sim::availability::{Availability, Outage, Service, StreamReport};
 use netsplit_sim::fault;
+use netsplit_sim::history::{OpRow, Outcome};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
 use netsplit_sim::telemetry::InFlight;
@@ -69,16 +70,33 @@ fn without_requests(run: &dyn Run, scenario: &Scenario) -> Option<Answer> {
     Some(Answer { verdict, findings: Vec::new() })
 }
 
-/// Whether a fault lasts, and no request that arrived since has been served.
+/// Whether a fault lasts, and nobody has been served since.
 fn has_untested_fault(run: &dyn Run, all: &Availability) -> bool {
-    lasting_fault(run).is_some_and(|start| all.streams.iter().all(|it| it.latest_served < Some(start)))
+    lasting_fault(run)
+        .is_some_and(|start| !by_client(&all.streams).any(|own| is_served_since(run, own, start)))
+}
+
+/// Whether the client of these streams has been served since a time. An answer that was already in flight does not count.
+fn is_served_since(run: &dyn Run, own: &[StreamReport], start: SimTime) -> bool {
+    let is_answered_since = |row: &OpRow| {
+        let Some((end, Outcome::Ok(_) | Outcome::Many(_))) = row.returned_by(run.step()) else {
+            return false;
+        };
+        let sent = run.event(end.step).and_then(|answer| run.event(answer.cause?));
+        sent.is_some_and(|sent| sent.time > start)
+    };
+    // A load has many requests that are nearly done, and soon sends one that meets the whole fault.
+    let earlier = if run.extension().load.is_empty() { run.history() } else { &[] };
+    own.iter().any(|stream| stream.latest_served >= Some(start))
+        || earlier.iter().filter(|row| row.client == own[0].group.client).any(is_answered_since)
 }
 
 /// A client that waits, and has not been served since a fault that lasts. That others have says nothing about it.
 fn waiting_since_fault(run: &dyn Run, all: &Availability, in_flight: &[InFlight]) -> Option<NodeId> {
     let start = lasting_fault(run).filter(|_| run.map().is_none())?;
-    let is_served =
-        |client| all.streams.iter().any(|it| it.group.client == client && it.latest_served >= Some(start));
+    let is_served = |client| {
+        by_client(&all.streams).any(|own| own[0].group.client == client && is_served_since(run, own, start))
+    };
     in_flight.iter().map(|request| request.group.client).find(|client| !is_served(*client))
 }
 
