@@ -10,6 +10,7 @@ mod lost_writes;
 mod one_verdict;
 mod orders;
 mod raft_client;
+mod review_rows;
 mod script_display;
 mod summaries;
 mod travel;

@@ -326,3 +326,16 @@ fn a_remedy_shortens_a_timeout_only_if_the_healthy_part_can_meet_it() {
         );
     }
 }
+
+#[test]
+fn the_summary_has_each_kind_of_damage_that_a_row_reports() {
+    let parts = [
+        json!({ "name": "a", "kind": "service", "calls": [{ "to": "pay", "timeout": "200ms", "retries": 1 }] }),
+        json!({ "name": "pay", "kind": "service", "charges": true, "time": "1ms" }),
+    ];
+    let review = review_of(&document(20, &parts), &[]);
+    let rows = review["rows"].as_array().expect("it has rows");
+    let count = rows.iter().filter(|row| row["violated"] == json!(["charged-once"])).count();
+    let sentence = format!("With {count} of the faults, a customer is charged twice.");
+    assert!(count > 0 && review["sentences"].to_string().contains(&sentence), "{}", review["sentences"]);
+}

@@ -51,6 +51,8 @@ pub struct Findings {
     pub left_out: Option<String>,
     /// The names of the violated properties, each once, in the order of the protocol's list.
     pub violated: Vec<String>,
+    /// When the first of them was violated.
+    pub first_violation: Option<SimTime>,
     /// The name of the first safety property that gave up.
     pub unchecked: Option<String>,
     /// The answer to each claim, by its name.
@@ -184,6 +186,7 @@ impl Trial {
             Assessment::begin(&*self.run, self.claims.clone(), Budget(checks.map_or(0, |it| it.steps)));
         let verdict = &mut self.sample.verdict;
         verdict.violated = assessment.violated.iter().copied().map(str::to_owned).collect();
+        verdict.first_violation = self.run.violations().first().map(|(moment, _)| moment.time);
         verdict.unchecked = unchecked_property(&*self.run, &self.scenario).map(str::to_owned);
         verdict.has_lost_write = assessment.writes.lost().next().is_some();
         verdict.has_write_only_on_crashed =

@@ -13,6 +13,8 @@ use crate::batch::{PointResults, Probe};
 pub(super) const P99: Quantile = Quantile(990_000);
 /// A route is down for good if it fails in this many last seconds of the fault.
 pub(super) const LAST_SECONDS: usize = 5;
+/// Requests fail only once their timeouts have expired.
+const TIME_TO_SHOW: SimDuration = SimDuration::from_secs(3);
 /// All requests, the writes and the reads.
 const KINDS: [Option<bool>; 3] = [None, Some(false), Some(true)];
 
@@ -35,6 +37,7 @@ pub struct Impact {
     pub recovery: Recovery,
     /// The names of the properties that were violated.
     pub violated: Vec<String>,
+    first_violation: Option<SimTime>,
     /// The jobs at the end of the run.
     pub jobs: JobCounts,
     /// Whether it hit all instances of a consumer, or of a part that one calls.
@@ -143,13 +146,9 @@ impl Impact {
 }
 
 impl Review {
-    /// The moment of a case's run that shows its impact.
+    /// The moment of a case's run at which its impact begins to show.
     pub fn moment(&self, impact: &Impact) -> SimTime {
-        if impact.is_lasting() {
-            self.until(&impact.case)
-        } else {
-            START + SimDuration::from_secs(impact.case.lasts - 1)
-        }
+        impact.first_violation.unwrap_or(START + TIME_TO_SHOW)
     }
 
     /// Whether a longer crash might change the verdict. If the survivors are slightly too few, their queues take
@@ -204,6 +203,7 @@ impl Review {
                 .collect(),
             recovery: Recovery::worst(recoveries),
             violated: point.verdicts.values().flat_map(|verdict| verdict.violated.clone()).collect(),
+            first_violation: point.verdicts.values().find_map(|verdict| verdict.first_violation),
             jobs: JobCounts::total(&point.usage).unwrap_or_default(),
             delays_jobs: case.part.is_some_and(|at| {
                 self.serves_jobs(at, healthy) && case.members.len() == self.graph.groups[at].members.len()

@@ -1,5 +1,7 @@
 //! The result of a review, in the words of both the page and the terminal.
 
+use std::collections::BTreeMap;
+
 use netsplit_map::{Kind, Part};
 use netsplit_scenarios::measure::Recovery;
 use netsplit_scenarios::warnings::ignored_in_map;
@@ -71,6 +73,8 @@ impl Review {
         }
         conclusions.extend(self.name_single_points(&single_points));
         conclusions.extend(other_harm(runs, &single_points));
+        let rows = findings.rows();
+        conclusions.extend(lasting_damage(&rows));
         conclusions.extend(self.map.caveats(&single_points).into_iter().filter(|_| !runs.is_empty()));
         conclusions.extend(findings.capacity.as_ref().map(Capacity::sentence));
         conclusions.extend(self.unknown_limits());
@@ -89,7 +93,7 @@ impl Review {
             details: self.details(runs, &singles, &findings.remedies),
             assumptions: assumed.collect(),
             method: if runs.is_empty() { String::new() } else { self.method(findings.seeds) },
-            impacts: findings.rows(),
+            impacts: rows,
             is_healthy: findings.problems.is_empty(),
             single_points,
             is_conclusive,
@@ -292,6 +296,22 @@ fn other_harm(runs: &[Impact], single_points: &[String]) -> impl Iterator<Item =
     let delayed = names(&|it| it.delays_jobs && !single_points.contains(&it.case.name))
         .map(|names| say!("Jobs are delayed while any one of these is down: {names}.", names));
     lost.into_iter().chain(delayed)
+}
+
+/// Each kind of damage that outlasts a fault, with the number of rows that report it.
+fn lasting_damage(rows: &[Impact]) -> impl Iterator<Item = String> + use<> {
+    let mut counts = BTreeMap::<String, usize>::new();
+    for row in rows {
+        let others = [
+            (row.never_recovers(), say!("requests do not recover")),
+            (row.jobs.dead > 0, say!("jobs are given up")),
+        ];
+        let others = others.into_iter().filter(|(holds, _)| *holds).map(|(_, damage)| damage.to_owned());
+        for damage in row.violated.iter().map(|name| violation(name)).chain(others) {
+            *counts.entry(damage).or_default() += 1;
+        }
+    }
+    counts.into_iter().map(|(damage, count)| say!("With {count} of the faults, {damage}.", count, damage))
 }
 
 fn fate(routes: &[&RouteImpact]) -> Option<String> {
