@@ -88,3 +88,15 @@ fn a_flood_ends_its_line_and_leaves_a_run_that_replays() {
         assert_eq!(finished(&played.record).violations(), [], "{text}");
     }
 }
+
+#[test]
+fn a_keyword_in_the_place_of_a_value_or_a_key_is_called_a_keyword() {
+    let problem =
+        |line: &str| sequence::play(&format!("leader-follower Db Copy\n{line}")).expect_err(line).problem;
+    for line in
+        ["Ann writes order at Db", "Ann writes order=1 at Db", "Ann reads order at Db", "Db writes order"]
+    {
+        assert!(problem(line).starts_with("“order” is a keyword"), "{line}: {}", problem(line));
+    }
+    assert!(problem("Ann writes at Db").starts_with("expected a value"));
+}

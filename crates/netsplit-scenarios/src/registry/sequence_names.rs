@@ -9,7 +9,11 @@ const KEYWORDS: &str = "answered are at by crash crashes cut deletes expect flaw
 pub(crate) fn is_word(word: &str) -> bool {
     word.chars().count() <= LONGEST_NAME
         && word.chars().all(|letter| letter.is_alphanumeric() || "_-.#".contains(letter) || is_mark(letter))
-        && !KEYWORDS.split(' ').any(|keyword| keyword.eq_ignore_ascii_case(word))
+        && !is_keyword(word)
+}
+
+pub(crate) fn is_keyword(word: &str) -> bool {
+    KEYWORDS.split(' ').any(|keyword| keyword.eq_ignore_ascii_case(word))
 }
 
 pub(crate) fn is_name(word: &str) -> bool {

@@ -7,6 +7,7 @@ use super::blanks::{Filled, Miss, keyword};
 use super::names::is_name;
 use super::words::{Read, Words};
 use crate::registry::presets;
+use crate::registry::sequence_names::is_keyword;
 use crate::sequence::forms::{Form, Kind, Needs, Part};
 use crate::sequence::line::{Action, Line, Task};
 use crate::sequence::{Correction, Mistake};
@@ -205,13 +206,15 @@ impl Reader {
         misses: &Misses,
         as_written: &dyn Fn(Correction) -> Correction,
     ) -> Mistake {
-        if let Some(problem) = self.misplaced(line).or_else(|| self.reaction(line)) {
+        let keyword = self.keyword_as_value(line, misses);
+        let reaction = || self.reaction(line).filter(|_| keyword.is_none());
+        if let Some(problem) = self.misplaced(line).or_else(reaction) {
             return line.mistake(&problem);
         }
         // The corrector would take a `#` in a value for a comment, and so accept anything after it.
         let correction =
             super::correction::of(self, line).filter(|_| !line.text.contains('#')).map(as_written);
-        if let Some(problem) = misses.problem() {
+        if let Some(problem) = keyword.as_ref().or(misses.problem()) {
             return correction.into_iter().fold(line.mistake(problem), Mistake::offering);
         }
         if let Some(problem) = self.unknown_server(line, misses, correction.is_some()) {
@@ -241,6 +244,21 @@ impl Reader {
         };
         let choices = self.choices_after(misses);
         words.expected_offering(&what, &Vec::from_iter(choices.iter().map(String::as_str)), correction)
+    }
+
+    /// The problem of a line that would be right if its value or its key were no keyword.
+    fn keyword_as_value(&self, line: &Words<'_>, misses: &Misses) -> Option<String> {
+        let mut words = line.clone();
+        words.position = misses.position;
+        let word = words.peek().filter(|word| is_keyword(word))?;
+        let other = [word, "1"].concat();
+        self.form_of(&Words::new(line.number, &words.with_next(&other)?)).is_ok().then(|| {
+            say!(
+                "“{word}” is a keyword, and cannot be a value or a key; choose another word, such as “{other}”",
+                word,
+                other
+            )
+        })
     }
 
     /// The problem of a line that would be right with a server in place of a name. If the line can also be corrected
