@@ -187,3 +187,19 @@ fn an_instruction_after_a_comma_is_not_replaced_without_a_word() {
     let text = "messages A B; \"For 2 points, name the first event\"; A does a; expect a is at 1";
     assert_eq!(draft(text).question().err().map(|refusal| refusal.line), Some(2));
 }
+
+#[test]
+fn a_question_does_not_ask_what_the_line_above_says() {
+    let split_vote = EXAMPLES.iter().find(|it| it.name == "split-vote").unwrap().text();
+    let usual = "Which messages and states follow from these lines?";
+    for (text, task) in [
+        (&*split_vote, usual),
+        ("leader-follower L F; L crashes; F is promoted; expect F leads", usual),
+        (
+            "raft 3; S1 is elected; S2 is elected by S3; expect S1 leads; expect S2 leads",
+            "Does S1 now believe that it leads?",
+        ),
+    ] {
+        assert_eq!(tasks(&checked_question(&draft(text))), [task]);
+    }
+}

@@ -8,6 +8,7 @@ use netsplit_scenarios::sequence::examples::EXAMPLES;
 use netsplit_scenarios::sequence::{Draft, link};
 use netsplit_view::figure::{Figure, Moving};
 use netsplit_view::picture::caption::link_in;
+use netsplit_view::picture::sequence::Sheet;
 use netsplit_view::picture::{Colours, Theme};
 use roxmltree::{Document, Node};
 
@@ -86,4 +87,14 @@ fn only_the_messages_that_matter_fly() {
     assert_eq!(flights(&pressed(AP, "wall, Read")).join(" "), "? A");
     assert_eq!(flights(&pressed(RAFT, "Write")).join(" "), "B B B · · ·");
     assert_eq!(flights(&pressed(RAFT, "Crash")).join(" "), "vote? vote? ·");
+}
+
+#[test]
+fn the_link_in_a_picture_has_no_comments() {
+    let draft = draft("ap 2 # Secret; S1 writes A# # Secret");
+    let movie = Figure::of(&draft, Moving::Story).unwrap().movie_file(Theme::Light, None, Some(""));
+    let diagram = Sheet::of(&draft, None, Some("")).unwrap().svg(Theme::Light);
+    for svg in [movie, diagram] {
+        assert_eq!(link_in(&svg), Some(link::fragment("ap 2\nS1 writes A#", None)));
+    }
 }

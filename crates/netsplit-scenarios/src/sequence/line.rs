@@ -44,6 +44,11 @@ pub(super) struct Plan {
 }
 
 impl Plan {
+    /// Whether the line with this number has a `#` that begins no comment.
+    pub(super) fn has_uncut_line(&self, number: usize) -> bool {
+        self.lines.iter().any(|line| line.is_uncut_line(number))
+    }
+
     pub(super) fn typed_logs(&self) -> Option<&TypedLogs> {
         if let Action::Logs(typed) = &self.lines.first()?.action { Some(typed) } else { None }
     }

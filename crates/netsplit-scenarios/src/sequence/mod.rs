@@ -8,21 +8,23 @@
 //! | from those to an ordinary scenario | `record` |
 //! | a text that is being written, played up to its mistake | `draft` |
 //! | plain messages and typed histories, which no protocol plays | [`transcript`] |
-//! | a figure without its answers | `question` |
+//! | a figure without its answers, and a text without its comments | `question`, `comments` |
 //! | the script of a system, its constants and its errors | [`code`] |
 //! | lines for what somebody points at | [`menus`], with `own_menus` for a script's actions |
 //! | what a figure lets its reader do, and the text after each tap | [`offers`], [`taps`] |
 //! | the lines of a system, with examples | [`help`] |
-//! | texts to start from, and a text as a link | [`examples`], [`link`] |
+//! | texts to start from, and a text as a link or in Markdown | [`examples`], [`link`], [`fence`] |
 //!
 //! No algorithm is known here. What a line needs of one is in its `SequenceFacts`, or for typed logs in
 //! `registry::log_tables`.
 
 mod alternative;
 pub mod code;
+pub(crate) mod comments;
 mod draft;
 pub mod examples;
 pub mod expected;
+pub mod fence;
 mod forms;
 pub mod help;
 mod line;

@@ -92,7 +92,7 @@ impl Figure<'_> {
             let settings = self.draft.settings().join(" · ");
             markup.words(Tag::new("title"), self.draft.title().unwrap_or(&settings));
             if let Some(page) = page {
-                let link = [page, &link::fragment(self.draft.text(), None)].concat();
+                let link = [page, &link::fragment(&self.draft.text_without_comments(), None)].concat();
                 let run = Tag::new("run").set("xmlns", NAMESPACE).set("link", &link);
                 markup.group(Tag::new("metadata"), |markup| markup.leaf(run));
             }

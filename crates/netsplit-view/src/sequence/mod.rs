@@ -27,7 +27,7 @@ pub type ReplayError = Box<dyn std::error::Error + Send + Sync>;
 
 /// The link that reopens a picture. A question has none, because the page would work out its answers.
 pub(crate) fn link_to(draft: &Draft, page: &str) -> Option<String> {
-    (!draft.is_question()).then(|| [page, &link::fragment(draft.text(), None)].concat())
+    (!draft.is_question()).then(|| [page, &link::fragment(&draft.text_without_comments(), None)].concat())
 }
 
 /// Why a picture does not show all lines of the text.

@@ -9,13 +9,9 @@ pub(super) fn first_spoiler(lines: &[Line]) -> Option<[&Line; 2]> {
     setup.find_map(|(place, line)| Some([line, lines[..place].iter().rfind(|above| answers(line, above))?]))
 }
 
-/// The lines below the last task that could be its answer: an election, or an action of a script. The protocol decides
-/// whether those can happen, whereas a request or a fault is always possible.
+/// The lines below the last task that could be its answer: an election, or an action of a script.
 pub(super) fn decisions_below(lines: &[Line], task: usize) -> impl Iterator<Item = &Line> {
-    let is_decided = |line: &&Line| match line.action {
-        Action::Form(form, _) => form.own.is_some() || form.clauses == Clauses::Voters,
-        _ => false,
-    };
+    let is_decided = |line: &&Line| matches!(line.action, Action::Form(form, _) if is_decision(form));
     let mut parts = lines.rsplit(move |line| line.number <= task || line.kind() == Some(Kind::Question));
     parts.next().unwrap_or_default().iter().filter(|line| !line.is_inquiry()).filter(is_decided)
 }
@@ -47,6 +43,23 @@ fn answers(line: &Line, inquiry: &Line) -> bool {
     let verb = |form: &Form| form.parts.iter().copied().find(|part| !part.is_blank());
     asked.asks == Asks::Candidates && form.clauses == Clauses::Voters
         || inquiry.is_denied && verb(form) == verb(asked)
+}
+
+/// Whether the last line of the setup above an inquiry could state its answer, as `S3 is elected` does for
+/// `expect S3 leads`. Nothing says which action of a script promotes its subject, so any may.
+pub(super) fn is_answered_above(lines: &[Line], inquiry: &Line) -> bool {
+    let above = lines.iter().rfind(|line| !line.is_inquiry() && line.number < inquiry.number);
+    let (Some(Action::Form(form, own)), Action::Form(asked, about)) =
+        (above.map(|line| &line.action), &inquiry.action)
+    else {
+        return false;
+    };
+    asked.asks == Asks::Role && is_decision(form) && own.server == about.server
+}
+
+/// Whether the protocol decides that such a line can happen, whereas a request or a fault is always possible.
+fn is_decision(form: &Form) -> bool {
+    form.own.is_some() || form.clauses == Clauses::Voters
 }
 
 /// The number of the first line whose outcome is hidden. If a text does not say what it asks, that could be anything.

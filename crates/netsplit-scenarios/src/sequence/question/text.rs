@@ -7,6 +7,7 @@ use netsplit_words::say;
 
 use super::hidden;
 use super::task::{has_task, is_task};
+use crate::sequence::comments::line_without_comment;
 use crate::sequence::forms::Kind;
 use crate::sequence::line::{Line, Plan, Task};
 use crate::sequence::read::words::{self, Words};
@@ -131,8 +132,6 @@ fn end_of_setup(draft: &Draft, task: Option<&Prose<'_>>, has_own_task: bool) -> 
 /// What students may see of a line of the author's text.
 fn given_part<'a>(plan: &Plan, prose: &[Prose<'_>], number: usize, line: &'a str, end: usize) -> &'a str {
     let words = Words::new(number, line);
-    let words =
-        words.uncut().filter(|_| plan.lines.iter().any(|it| it.is_uncut_line(number))).unwrap_or(words);
     let is_given = match (prose.iter().find(|it| it.number == number), inquiry_at(plan, number)) {
         _ if show::is_show_line(line) => !show::is_question_line(&words),
         _ if words.text.is_empty() || number > end => false,
@@ -140,7 +139,7 @@ fn given_part<'a>(plan: &Plan, prose: &[Prose<'_>], number: usize, line: &'a str
         (None, Some(inquiry)) => inquiry.kind() == Some(Kind::Question),
         (None, None) => true,
     };
-    if is_given { words.without_comment(line) } else { "" }
+    if is_given { line_without_comment(number, line, plan.has_uncut_line(number)) } else { "" }
 }
 
 /// Puts tasks in the place of the hidden inquiries, and returns whether there are any.
@@ -153,6 +152,7 @@ fn put_tasks(plan: &Plan, lines: &mut [String], end: usize, has_own_task: bool) 
         let mut place = None;
         for line in inquiries {
             match &line.task {
+                _ if hidden::is_answered_above(&plan.lines, line) => continue,
                 Some(Task::Line(text)) => lines[line.number - 1].clone_from(text),
                 Some(Task::Sentence(text)) if !has_own_task && !sentences.contains(&text.as_str()) => {
                     sentences.push(text);
