@@ -10,7 +10,7 @@ use crate::handed_in::{Submission, VersionedWork};
 
 /// Why a student's work cannot be graded against this lesson; `None` if it can.
 pub fn refusal(student: &Submission, lesson: &Lesson) -> Option<String> {
-    let has_this_one = student.versions.iter().any(|it| it.digest == lesson.digest);
+    let has_this_one = student.versions.iter().any(|it| lesson.has_digest(&it.digest));
     let named = &student.versions.first().filter(|_| !has_this_one)?.digest;
     Some(match student.lesson().filter(|name| *name != lesson.name) {
         Some(name) => say!("not graded: this sheet was made from another lesson, {name}", name),
@@ -24,7 +24,7 @@ pub fn refusal(student: &Submission, lesson: &Lesson) -> Option<String> {
 
 /// For a student with sheets of this version and of another: the work on this one alone, and a note that says so.
 pub fn without_others(student: &Submission, lesson: &Lesson) -> Option<(Submission, String)> {
-    let is_of_this = |work: &&VersionedWork| work.digest == lesson.digest;
+    let is_of_this = |work: &&VersionedWork| lesson.has_digest(&work.digest);
     student.versions.iter().find(is_of_this)?;
     let other = &student.versions.iter().find(|work| !is_of_this(work))?.digest;
     let mut kept = student.clone();

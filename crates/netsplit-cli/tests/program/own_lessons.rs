@@ -147,3 +147,74 @@ fn a_number_that_the_run_does_not_have_is_a_problem_wherever_it_is_written() {
         assert!(called.code == 3 && called.out.lines().any(is_listed), "{new}, {action}: {called:?}");
     }
 }
+
+#[test]
+fn a_fence_that_is_meant_as_a_figure_and_is_none_is_a_problem() {
+    for (label, code) in [("netspilt", 3), ("{.netsplit}", 3), ("net-split title", 3), ("text", 0)] {
+        let file = file_with("mistyped.md", &format!("{LESSON}\n```{label}\nraft 3\n```\n"));
+        let called = netsplit(&["check-lesson", &file]);
+        let problem = format!("{file}:{}: this fence stays code", LESSON.lines().count() + 2);
+        assert_eq!((called.code, called.out.starts_with(&problem)), (code, code == 3), "{called:?}");
+    }
+}
+
+/// Steps whose sequences have a comment in the place of each `@`.
+const WITH_SEQUENCES: &str = r#"
+## Figures
+
+```netsplit
+raft 3@
+"Term #1"@
+S1 is elected
+S1 writes C#@
+```
+
+> ```netsplit
+> cp 2
+> S1 crashes@
+> ```
+
+## A sequence
+
+```step
+scenario = """
+raft 3
+S1 is elected@
+"""
+```
+
+```goal
+name = "two-leaders"
+say = "Make two servers lead at once."
+expect = { together = { name = "role", is = "leader", at_least = 2 } }
+solution = "S2 is elected by S3"
+```
+
+## Escaped
+
+```step
+scenario = "raft 3@\nS1 is elected"
+```
+
+Look.
+"#;
+
+#[test]
+fn the_copy_for_students_has_no_comments_in_its_sequences() {
+    let [commented, plain] =
+        [" # Secret", ""].map(|comment| [LESSON, &WITH_SEQUENCES.replace('@', comment)].concat());
+    for option in ["--for-students", "--link"] {
+        let [commented, plain] = [&commented, &plain]
+            .map(|text| netsplit(&["check-lesson", &file_with("lesson.md", text), option]));
+        assert_eq!((commented.code, commented.out), (0, plain.out));
+    }
+}
+
+#[test]
+fn a_puzzle_is_solved_without_the_comments_that_only_the_teacher_has() {
+    let puzzles = include_str!("../../../../lessons/puzzles.md");
+    let commented = puzzles.replacen("messages A B C\n", "# Secret\nmessages A B C # Secret\n# Secret\n", 1);
+    let file = file_with("puzzles.md", &commented);
+    let called = netsplit(&["check-solution", "--lesson", &file, &solved(puzzles, None)]);
+    assert!(called.out.contains("/vector: met"), "{called:?}");
+}

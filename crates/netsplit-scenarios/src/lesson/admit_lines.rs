@@ -51,10 +51,17 @@ fn is_changed(line: &str) -> String {
 
 /// A student adds lines anywhere below the first one of a transcript, and keeps the given ones with their columns.
 fn changed_line(own: &str, given: &str) -> Option<String> {
-    let mut theirs = given.lines().map(str::trim_end);
-    let mut ours = own.lines().map(str::trim_end).filter(|line| !line.is_empty() && !line.starts_with('"'));
-    let first = ours.next().filter(|first| theirs.find(|line| !line.is_empty()) != Some(first));
-    first.or_else(|| ours.find(|line| !theirs.any(|their| their == *line))).map(is_changed)
+    let mut theirs = given.lines().map(str::trim_end).filter(|line| !says_nothing(line));
+    let mut ours =
+        own.lines().map(str::trim_end).filter(|line| !says_nothing(line) && !line.starts_with('"'));
+    // The students' copy has no comments.
+    let is_kept = |line: &str, their: &str| line.strip_prefix(their).is_some_and(says_nothing);
+    let first = ours.next().filter(|first| !theirs.next().is_some_and(|their| is_kept(first, their)));
+    first.or_else(|| ours.find(|line| !theirs.any(|their| is_kept(line, their)))).map(is_changed)
+}
+
+fn says_nothing(text: &str) -> bool {
+    text.trim_start().chars().next().is_none_or(|first| first == '#')
 }
 
 /// The page draws its walls, and words its moments in the reader's language.

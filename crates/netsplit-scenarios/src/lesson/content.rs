@@ -44,6 +44,9 @@ pub struct Lesson {
     /// Names this version on answer sheets. It changes only with what decides a mark.
     #[serde(skip)]
     pub digest: String,
+    /// The digest of the students' copy of a teacher's lesson.
+    #[serde(skip)]
+    pub digest_for_students: Option<String>,
 }
 
 /// One step of a lesson.

@@ -1,7 +1,7 @@
 //! The digest by which an answer sheet names the version of its lesson.
 //!
-//! It covers what decides a mark, and nothing else. So it is the same for the teacher's copy and the students' copy,
-//! for a translation, and after a correction of the prose. Sheets that were saved depend on it, so it must never change.
+//! It covers what decides a mark, and nothing else. So it is the same without the solutions, for a translation, and
+//! after a correction of the prose. Sheets that were saved depend on it, so it must never change.
 
 use serde_json::Value;
 
@@ -15,6 +15,14 @@ const OF_STEP: &[&str] = &["/stage/setting"];
 const OF_BLOCK: &[&str] =
     &["/goal/name", "/goal/expect", "/goal/at", "/goal/may", "/predict/do", "/predict/at"];
 const OF_CHOICE: &[&str] = &["/expect"];
+
+impl Lesson {
+    /// Whether a sheet with this digest was made from this version. The digest covers the comments in a scenario that
+    /// is a sequence. The students' copy has none, but the copies of earlier releases do.
+    pub fn has_digest(&self, digest: &str) -> bool {
+        self.digest == digest || self.digest_for_students.as_deref() == Some(digest)
+    }
+}
 
 /// The digest of a lesson that was read from this document.
 pub(super) fn of(lesson: &Lesson, document: &Value) -> String {

@@ -9,7 +9,7 @@
 //! | when a goal is met, and what is missing until then | [`watch`], [`missing`], `transcript_goal` |
 //! | links as solutions, and per-student seeds | [`solution`], `replay`, [`student`] |
 //! | what answer sheets and stored work call a question, and a version of a lesson | `naming`, `digest` |
-//! | the parser, a teacher's own lesson, and the checks that every lesson gets | `markdown`, `own`, `setting_line`, `verify` |
+//! | the parser, a teacher's own lesson, and the checks that every lesson gets | `markdown`, `own`, `sequences`, `setting_line`, `verify` |
 
 pub mod action;
 pub mod admit;
@@ -26,6 +26,7 @@ pub mod naming;
 pub mod own;
 mod read;
 mod replay;
+mod sequences;
 mod setting_line;
 pub mod solution;
 pub mod stage;

@@ -9,6 +9,7 @@ use super::content::{Lesson, LessonPlace};
 use super::digest;
 use super::markdown::{self, MarkdownError};
 use super::read::{line_of, place_of};
+use super::sequences;
 use super::setting_line::setting_line;
 use crate::document::error::OpenError;
 use crate::document::run_record::RunRecord;
@@ -27,17 +28,19 @@ const PREFIX: &str = "own-";
 /// The parser.
 pub struct Markdown {
     read: fn(&str, &str) -> Result<Value, MarkdownError>,
-    without_solutions: fn(&str) -> String,
+    for_students: fn(&str) -> String,
     setting_line: fn(&str, usize, &str) -> Option<usize>,
     pub(super) label_warnings: fn(&str) -> Vec<MarkdownError>,
+    pub(super) mistyped_figures: fn(&str) -> Vec<MarkdownError>,
 }
 
 /// Readers of our lessons do not wait for it.
 pub static MARKDOWN: LazyPart<Markdown> = lazy!(parser in analysis: Markdown = Markdown {
     read: markdown::read,
-    without_solutions: markdown::without_solutions,
+    for_students,
     setting_line,
     label_warnings,
+    mistyped_figures: sequences::mistyped_figures,
 });
 
 /// The language, the name and the text of each of our lessons.
@@ -93,18 +96,17 @@ impl Markdown {
             return Err(too_large());
         }
         let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
-        let own = self.parse(&text)?;
-        let for_students = (self.without_solutions)(&text);
-        if !self
-            .parse(&for_students)
-            .is_ok_and(|it| it.lesson.goals().all(|(_, goal)| goal.solution.is_none()))
-        {
+        let mut own = self.parse(&text)?;
+        let for_students = (self.for_students)(&text);
+        let copy = self.parse(&for_students).ok();
+        let Some(copy) = copy.filter(|it| it.lesson.goals().all(|(_, goal)| goal.solution.is_none())) else {
             let problem = "write each solution as solution = […], so that it can be kept from students";
             return Err(MarkdownError {
                 line: line_with(&text, 1, "[solution"),
                 problem: problem.to_owned(),
             });
-        }
+        };
+        own.lesson.digest_for_students = Some(copy.lesson.digest);
         let packed = codec::encode(for_students.trim());
         if packed.len() > PACKED_BYTES {
             return Err(too_large());
@@ -213,6 +215,10 @@ pub(super) fn line_with(text: &str, from: usize, words: &str) -> usize {
 pub(super) fn line_of_setting(text: &str, from: usize, path: &str) -> usize {
     // The parser has loaded, since it has read this text.
     MARKDOWN.get().ok().and_then(|parser| (parser.setting_line)(text, from, path)).unwrap_or(from)
+}
+
+fn for_students(text: &str) -> String {
+    sequences::without_their_comments(&markdown::without_solutions(text))
 }
 
 fn label_warnings(text: &str) -> Vec<MarkdownError> {

@@ -199,3 +199,27 @@ fn a_class_list_among_the_files_names_the_rows_and_takes_the_teachers_decisions(
         "step,question,student,id,email,answer\nYour turn,How?,Ada Lovelace,a@b.org,a@b.org,\"**So**,  > =1+1\"\n"
     );
 }
+
+#[test]
+fn a_row_without_marks_does_not_count_as_graded() {
+    let link = link_to(EXAMPLE);
+    let sheets = [(&*link, "Ada"), (&link, "Bob"), ("#lesson=clocks", "Dan")];
+    let mut class = Class::new(TeachersCopy::all(&opened("", "", true), &[EXAMPLE]));
+    class.add(&sheets.map(|(link, name)| handed_in(link, name, |it| predict(it, 1))));
+    while class.advance() == Again::Yes {}
+    assert_eq!(class.graded(), 2);
+}
+
+#[test]
+fn a_lesson_with_comments_in_a_sequence_grades_the_sheets_of_copies_with_and_without_them() {
+    let step = "\n## More\n\n```step\nscenario = \"\"\"\nraft 3 # Secret\n\"\"\"\n```\n\nLook.\n";
+    let text = EXAMPLE.to_owned() + step;
+    for copy in [text.clone(), text.replace(" # Secret", "")] {
+        let digest = MARKDOWN.get().expect("it is built in").lesson(&copy).expect("it parses").lesson.digest;
+        let ReadFile { text: sheet, .. } =
+            without_digest(&handed_in(&link_to(&copy), "Ada", cause_an_election));
+        let sheet = file("Ada.md", &format!("{}\n`lesson-digest={digest}`\n", sheet.expect("it is text")));
+        let rows = marks(&[], &[file("week-3.md", &text), sheet]);
+        assert!(rows.len() == 1 && rows[0].starts_with("Ada,Ada,,1,1,"), "{rows:?}");
+    }
+}

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Fields, Read, error_at, keys, prose, toml_json};
+use super::{Fields, Read, error_at, is_figure, keys, prose, toml_json};
 
 /// Converts a block of this kind to `{kind: …}`; `None` for an ordinary code block.
 pub(super) fn block(kind: &str, text: &str, line: usize) -> Read<Option<Value>> {
@@ -13,7 +13,7 @@ pub(super) fn block(kind: &str, text: &str, line: usize) -> Read<Option<Value>> 
         "step" => {
             return Err(error_at(line, "a step block must appear only once, directly below its heading"));
         }
-        _ if kind.split([' ', ',']).next().is_some_and(|it| it.eq_ignore_ascii_case("netsplit")) => {
+        _ if is_figure(kind) => {
             return Ok(Some(json!({ "figure": { "line": line, "text": text } })));
         }
         _ => return Ok(None),

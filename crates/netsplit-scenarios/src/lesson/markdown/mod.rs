@@ -59,7 +59,7 @@ pub fn read(name: &str, text: &str) -> Read<Value> {
     Ok(Value::Object(lesson))
 }
 
-fn parser(text: &str) -> Parser<'_> {
+pub(super) fn parser(text: &str) -> Parser<'_> {
     Parser::new_ext(text, Options::ENABLE_TABLES | Options::ENABLE_PLUSES_DELIMITED_METADATA_BLOCKS)
 }
 
@@ -118,6 +118,11 @@ fn steps(prose: &mut prose::Prose<'_, '_>) -> Read<(Vec<Value>, Vec<usize>)> {
         return Err(error_at(1, "a lesson needs at least one step: a heading that starts with ##"));
     }
     Ok((steps, lines))
+}
+
+/// Whether a fence with this label is a figure.
+pub(super) fn is_figure(label: &str) -> bool {
+    label.split([' ', ',']).next().is_some_and(|it| it.eq_ignore_ascii_case("netsplit"))
 }
 
 /// Validates the file name, which becomes part of links.

@@ -80,7 +80,7 @@ fn foot(class: &Class, assignment: &Assignment, send: &Callback<Command>) -> Htm
     html! {
         <div class="grading-tools grading-foot">
             { warnings(class, assignment, key) }
-            <p role="status">{ say!("Students graded: {done} of {all}.", done, all) }</p>
+            <p role="status">{ say!("Students graded: {done} of {all}.", done = class.graded(), all) }</p>
             if done < all {
                 <progress max={all.to_string()} value={done.to_string()} aria-label={say!("Progress")} />
                 { command(ButtonStyle::Framed, if class.is_stopped { say!("Continue") } else { say!("Stop") }, Command::Stop(!class.is_stopped)) }

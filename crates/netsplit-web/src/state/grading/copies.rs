@@ -124,7 +124,9 @@ impl TeachersCopy {
     fn is_version_of(&self, subject: &Subject) -> bool {
         match (&self.source, &subject.exercise) {
             (Source::OwnExercise(own), Some(usual)) => **own == *usual,
-            (Source::OwnLesson(_), None) => self.digest() == subject.digest.as_ref(),
+            (Source::OwnLesson(own), None) => {
+                subject.digest.as_ref().is_some_and(|it| own.lesson.has_digest(it))
+            }
             _ => false,
         }
     }

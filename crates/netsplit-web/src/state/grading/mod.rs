@@ -202,6 +202,11 @@ impl Class {
         Again::Yes
     }
 
+    /// The number of students who have marks so far. A sheet of another lesson or version gets a row, but none.
+    pub fn graded(&self) -> usize {
+        self.totals.iter().filter(|total| total.points.is_some()).count()
+    }
+
     /// The written answers.
     pub fn questions(&self) -> Vec<Question<'_>> {
         self.assignment.iter().flat_map(|(_, it)| answers::by_question(it, &self.roll.students)).collect()
