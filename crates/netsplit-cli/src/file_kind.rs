@@ -1,4 +1,4 @@
-//! Says what a file seems to be, and what reads it, when it was given to a command that does not.
+//! What a file seems to be, and what reads it if it was given to a command that does not.
 
 use std::path::Path;
 
@@ -7,6 +7,14 @@ use netsplit_scenarios::edit::code;
 use netsplit_scenarios::input::is_sequence_file;
 
 use crate::fences;
+
+const MARKDOWN_ENDINGS: [&str; 5] = ["md", "markdown", "mdx", "qmd", "rmd"];
+
+/// Whether a file has the name of a Markdown document.
+pub(crate) fn is_markdown(path: &Path) -> bool {
+    path.extension()
+        .is_some_and(|ending| MARKDOWN_ENDINGS.iter().any(|known| ending.eq_ignore_ascii_case(known)))
+}
 
 /// A sentence about the file, unless its kind is unknown.
 pub(crate) fn described(name: &str, text: &str) -> Option<&'static str> {

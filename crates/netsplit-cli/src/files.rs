@@ -65,9 +65,11 @@ pub(crate) fn read_text(path: &Path, most: Option<usize>) -> Result<String> {
     Ok(text.into_owned())
 }
 
-/// What an earlier command may have left where this one writes. It does not become an input.
-pub(crate) fn earlier_output(path: &Path) -> Result<Option<Vec<u8>>> {
-    path.is_file().then(|| fs::read(path)).transpose().with_context(|| path.display().to_string())
+/// The text that an earlier command may have left where this one writes, or else nothing. It does not become an input.
+pub(crate) fn earlier_output(path: &Path) -> Result<String> {
+    let bytes =
+        path.is_file().then(|| fs::read(path)).transpose().with_context(|| path.display().to_string())?;
+    Ok(encoding_rs::UTF_8.decode(&bytes.unwrap_or_default()).0.into_owned())
 }
 
 /// Fails if replacing this file would lose something: an input, another output of the same command, or a file that

@@ -9,18 +9,42 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, ensure};
 use netsplit_view::picture::caption;
 
+use crate::file_kind::is_markdown;
 use crate::files::{self, NamedBy};
 
 const STAMP: &str = "<!-- Netsplit replaces this figure unless it is edited: ";
 
-/// The file name of a document's picture. The first has the number 1.
-pub(crate) fn picture_name(document: &Path, number: usize) -> String {
-    format!("{}-{number}.svg", document.file_stem().unwrap_or_default().to_string_lossy())
+/// What the file names of a document's pictures begin with.
+pub(crate) struct PictureNames(String);
+
+impl PictureNames {
+    /// The name of the document without its ending. If `notes.md` has those pictures, `notes.qmd` keeps its ending.
+    pub(crate) fn beside(document: &Path) -> Result<Self> {
+        let short = Self(document.file_stem().unwrap_or_default().to_string_lossy().into_owned());
+        let long = Self(file_name(document));
+        let mut is_taken = long.are_used_by(document)?;
+        for other in entries_beside(document)? {
+            let is_namesake =
+                other.file_stem() == document.file_stem() && other.extension() != document.extension();
+            is_taken |= is_namesake && is_markdown(&other) && short.are_used_by(&other)?;
+        }
+        Ok(if is_taken { long } else { short })
+    }
+
+    /// The first picture has the number 1.
+    pub(crate) fn of(&self, number: usize) -> String {
+        format!("{}-{number}.svg", self.0)
+    }
+
+    fn are_used_by(&self, document: &Path) -> Result<bool> {
+        Ok(files::earlier_output(document)?.contains(&address(&self.of(1))))
+    }
 }
 
 /// What is written.
 pub(crate) struct Illustrated<'a> {
     pub(crate) path: &'a Path,
+    pub(crate) names: PictureNames,
     pub(crate) document: Vec<u8>,
     pub(crate) pictures: Vec<String>,
     /// Whether the folder must have no answers.
@@ -31,10 +55,10 @@ impl Illustrated<'_> {
     /// Writes all files, and removes the pictures of figures that are gone. If one file is in the way, none changes.
     pub(crate) fn save(&self) -> Result<()> {
         // Only once the folder exists can a path such as `new/../notes.md` be compared with the input.
-        fs::create_dir_all(self.folder()).with_context(|| self.folder().display().to_string())?;
+        let folder = folder_of(self.path);
+        fs::create_dir_all(folder).with_context(|| folder.display().to_string())?;
         files::ensure_replaceable(self.path, NamedBy::User)?;
-        let earlier = files::earlier_output(self.path)?.unwrap_or_default();
-        let (earlier, ..) = encoding_rs::UTF_8.decode(&earlier);
+        let earlier = files::earlier_output(self.path)?;
         let mut pictures = Vec::new();
         for (svg, number) in self.pictures.iter().zip(1..) {
             let path = self.picture_path(number);
@@ -50,22 +74,17 @@ impl Illustrated<'_> {
         files::write(self.path, &self.document)
     }
 
-    fn folder(&self) -> &Path {
-        self.path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."))
-    }
-
     fn picture_path(&self, number: usize) -> PathBuf {
-        self.path.with_file_name(picture_name(self.path, number))
+        self.path.with_file_name(self.names.of(number))
     }
 
     /// Our pictures with higher numbers than the document has figures.
     fn outdated(&self, earlier_document: &str) -> Result<Vec<PathBuf>> {
         let mut outdated = Vec::new();
-        for entry in fs::read_dir(self.folder()).with_context(|| self.folder().display().to_string())? {
-            let name = entry?.file_name().to_string_lossy().into_owned();
+        for entry in entries_beside(self.path)? {
+            let name = file_name(&entry);
             let number = name.strip_suffix(".svg").and_then(|stem| stem.rsplit('-').next()?.parse().ok());
-            let is_beyond =
-                |number: &usize| *number > self.pictures.len() && name == picture_name(self.path, *number);
+            let is_beyond = |number: &usize| *number > self.pictures.len() && name == self.names.of(*number);
             let Some(path) = number.filter(is_beyond).map(|number| self.picture_path(number)) else {
                 continue;
             };
@@ -83,9 +102,23 @@ impl Illustrated<'_> {
     }
 }
 
+fn folder_of(file: &Path) -> &Path {
+    file.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."))
+}
+
+/// All that is in the folder of a file, if that folder exists yet.
+fn entries_beside(file: &Path) -> Result<Vec<PathBuf>> {
+    let folder = folder_of(file);
+    if !folder.is_dir() {
+        return Ok(Vec::new());
+    }
+    let entries = fs::read_dir(folder).and_then(|all| all.map(|entry| Ok(entry?.path())).collect());
+    entries.with_context(|| folder.display().to_string())
+}
+
 fn contents(picture: &Path) -> Result<String> {
     // Git may have changed the line ends.
-    Ok(String::from_utf8_lossy(&files::earlier_output(picture)?.unwrap_or_default()).replace("\r\n", "\n"))
+    Ok(files::earlier_output(picture)?.replace("\r\n", "\n"))
 }
 
 fn file_name(path: &Path) -> String {

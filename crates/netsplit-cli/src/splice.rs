@@ -18,6 +18,11 @@ impl<'a> Lines<'a> {
         Self(lines)
     }
 
+    /// Each line with its end.
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &'a str> {
+        self.0.iter().copied()
+    }
+
     /// A line with its end. Beyond the text, it is empty.
     pub(crate) fn line(&self, position: usize) -> &'a str {
         self.0.get(position).copied().unwrap_or_default()

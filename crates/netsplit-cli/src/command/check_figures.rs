@@ -72,7 +72,7 @@ fn read(file: &Path) -> Result<Figures> {
     let text = source::read(file, None)?;
     let is_sequence = file.extension().is_some_and(|ending| ending.eq_ignore_ascii_case("netsplit"));
     Ok(if is_sequence {
-        Figures { fences: vec![Fence::whole(source::with_script(file, &text)?)], remarks: Vec::new() }
+        Figures::of_sequence(source::with_script(file, &text)?)
     } else {
         fences::find(file, &text)
     })

@@ -4,7 +4,9 @@ use std::io::Write;
 use std::path::Path;
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
+use netsplit_formats::content::Content;
 use netsplit_scenarios::document::limits;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::input::links_in_text::first_link;
 use netsplit_scenarios::link::{self, Opened, Position};
 use netsplit_scenarios::sequence::{self, Draft, LineResult, LineStatus, Picture};
@@ -20,10 +22,11 @@ use netsplit_view::picture::strip::{self, StripOptions};
 use netsplit_view::picture::{Options, PRINT_WIDTH, Subject, Theme, What, svg};
 use netsplit_view::summary::Summary;
 
-use super::picture_document::{self, is_markdown};
+use super::picture_document;
 use crate::arguments::{Kind, PictureArguments};
 use crate::exit::Exit;
-use crate::files;
+use crate::file_kind::is_markdown;
+use crate::files::{self, NamedBy};
 use crate::sequence_report::note_early_end;
 use crate::source;
 use crate::target::Target;
@@ -52,7 +55,9 @@ pub(super) fn picture(
             error
         }
     })?;
+    arguments.out.as_deref().map(ensure_for_picture).transpose()?;
     note_early_end(&opened.record, err)?;
+    remove_comments(&mut opened.record)?;
     let draft = sequence_text(&opened).map(|text| Draft::new(&text)).transpose()?;
     if draft.is_none() {
         check_no_question(arguments, &opened)?;
@@ -85,6 +90,36 @@ pub(super) fn picture(
     Ok(Exit::Fine)
 }
 
+/// The link in any picture of a sequence has its text, and the results of its lines, whose warnings may quote a comment.
+fn remove_comments(record: &mut RunRecord) -> Result<()> {
+    let Some(sequence) = record.scenario.extension.sequence.as_mut().filter(|it| it.text.contains('#'))
+    else {
+        return Ok(());
+    };
+    sequence.text = Draft::new(&sequence.text)?.text_without_comments();
+    let published = Draft::new(&sequence.text)?.played().record.clone();
+    if published.script == record.script && published.scenario.is_same_experiment(&record.scenario) {
+        record.scenario.extension.sequence = published.scenario.extension.sequence;
+    }
+    Ok(())
+}
+
+/// Fails if a picture would replace another kind of file, as when the arguments are swapped.
+fn ensure_for_picture(target: &Path) -> Result<()> {
+    files::ensure_replaceable(target, NamedBy::User)?;
+    let name = target.display();
+    ensure!(
+        !is_markdown(target),
+        "{name} names a Markdown document, but this input gives one picture; choose an --out that ends in .svg"
+    );
+    let earlier = files::earlier_output(target)?;
+    ensure!(
+        earlier.is_empty() || Content::of(&earlier) == Content::Picture,
+        "{name} is no SVG, and would be lost; remove it, or choose another --out"
+    );
+    Ok(())
+}
+
 /// The picture of a figure in a document, and the draft that it shows, which is a question if that is asked for. A
 /// document has no moment to show, so it gets the strip for a cluster.
 pub(super) fn of_figure(
@@ -92,7 +127,9 @@ pub(super) fn of_figure(
     text: &str,
     err: &mut dyn Write,
 ) -> Result<(String, Draft)> {
-    let draft = as_asked(arguments, Draft::new(text)?, err)?;
+    let draft = Draft::new(text)?;
+    let text = &draft.text_without_comments();
+    let draft = as_asked(arguments, if text == draft.text() { draft } else { Draft::new(text)? }, err)?;
     if arguments.kind == Some(Kind::Movie) && draft.transcript().is_none() {
         return Ok((movie(arguments, &draft, err)?, draft));
     }

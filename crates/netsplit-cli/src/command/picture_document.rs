@@ -15,15 +15,9 @@ use crate::exit::Exit;
 use crate::fences::{self, Fence};
 use crate::files;
 use crate::image::Image;
-use crate::picture_folder::{Illustrated, picture_name};
+use crate::picture_folder::{Illustrated, PictureNames};
 use crate::site_tool::SiteTool;
 use crate::splice::Lines;
-
-const ENDINGS: [&str; 5] = ["md", "markdown", "mdx", "qmd", "rmd"];
-
-pub(super) fn is_markdown(path: &Path) -> bool {
-    path.extension().is_some_and(|ending| ENDINGS.iter().any(|known| ending.eq_ignore_ascii_case(known)))
-}
 
 /// Writes the document and its pictures, unless one of its figures fails or cannot be reached.
 pub(super) fn write(arguments: &PictureArguments, target: &Path, err: &mut dyn Write) -> Result<Exit> {
@@ -32,6 +26,8 @@ pub(super) fn write(arguments: &PictureArguments, target: &Path, err: &mut dyn W
     }
     let source = Path::new(arguments.what.trim());
     let written = files::read_text(source, None).with_context(|| source.display().to_string())?;
+    ensure_no_source(target, &written)?;
+    let written = if arguments.question { fences::without_comments(source, &written)? } else { written };
     let markdown = text::clean(&written);
     let mut figures = fences::find(source, &markdown);
     if arguments.question {
@@ -43,11 +39,12 @@ pub(super) fn write(arguments: &PictureArguments, target: &Path, err: &mut dyn W
     }
     let lines = Lines::of(&written);
     let tool = SiteTool::of([source, target], &written, &figures.fences);
+    let names = PictureNames::beside(target)?;
     let mut pictures = Vec::new();
     let mut replacements = Vec::new();
     let draw = |(index, fence): (usize, &mut Fence)| {
         let mut remarks = Vec::new();
-        let picture = drawn(arguments, fence, &picture_name(target, index + 1), &mut remarks);
+        let picture = drawn(arguments, fence, &names.of(index + 1), &mut remarks);
         picture.map(|(svg, image)| (svg, image, remarks))
     };
     let results: Vec<_> = figures.fences.par_iter_mut().enumerate().map(draw).collect();
@@ -66,8 +63,20 @@ pub(super) fn write(arguments: &PictureArguments, target: &Path, err: &mut dyn W
         pictures.push(svg);
     }
     let document = lines.with(&replacements).into_bytes();
-    Illustrated { path: target, document, pictures, is_exam: arguments.question }.save()?;
+    Illustrated { path: target, names, document, pictures, is_exam: arguments.question }.save()?;
     Ok(Exit::Fine)
+}
+
+/// A copy has no figures, so a target that has one is somebody's source, as when the arguments are swapped. Nothing is
+/// lost if it only repeats the input.
+fn ensure_no_source(target: &Path, input: &str) -> Result<()> {
+    let earlier = files::earlier_output(target)?;
+    ensure!(
+        earlier == input || !fences::find(target, &text::clean(&earlier)).has_any(),
+        "{} has figures, which would be lost; name the source first, and its copy after --out",
+        target.display()
+    );
+    Ok(())
 }
 
 fn useless_option(arguments: &PictureArguments) -> Option<&'static str> {

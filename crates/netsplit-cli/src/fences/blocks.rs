@@ -1,11 +1,12 @@
 //! Reads a document block by block, and the content of each container like a document.
 
-use super::containers;
+use std::ops::Range;
+
 use super::html::{self, Components};
 use super::line::{Line, TAB};
 use super::opening::{self, Holds, Opening};
 use super::options::Options;
-use super::{Fence, Figures, Label, Remark};
+use super::{Fence, Figures, Label, Remark, containers, templates};
 
 const MISTYPED: &str = "not checked: this fence stays code; did you mean the language `netsplit`?";
 const SWALLOWED: &str = "not checked: this fence is inside an earlier one; close that one";
@@ -25,7 +26,8 @@ const UNUSUAL: &str = "warning: several site generators make no figure of this f
 const DEEPEST: usize = 64;
 
 pub(super) fn figures(document: &[Line<'_>], is_mdx: bool) -> Figures {
-    let mut reader = Reader { document, is_mdx, enclosed_until: 0, found: Figures::default() };
+    let in_templates = templates::contents(document);
+    let mut reader = Reader { document, is_mdx, in_templates, enclosed_until: 0, found: Figures::default() };
     reader.blocks(document, Context { depth: 0, in_component: false });
     reader.found
 }
@@ -33,6 +35,8 @@ pub(super) fn figures(document: &[Line<'_>], is_mdx: bool) -> Figures {
 struct Reader<'a> {
     document: &'a [Line<'a>],
     is_mdx: bool,
+    /// The numbers of the lines between two tags of a template.
+    in_templates: Vec<Range<usize>>,
     /// The last line of a stretch that is Markdown in only some dialects.
     enclosed_until: usize,
     found: Figures,
@@ -91,12 +95,15 @@ impl Reader<'_> {
     }
 
     /// A fence in indented code is an example. Directly below prose or a tag, dialects disagree whether it is code.
+    /// Between the tags of a template, only the site knows.
     fn indented_code(&mut self, lines: &[Line<'_>], is_below_prose: bool) -> usize {
         let length = lines.iter().take_while(|line| line.is_blank() || line.indent() >= TAB).count();
-        if is_below_prose {
+        if is_below_prose || self.in_templates.iter().any(|inside| inside.contains(&lines[0].number)) {
             for position in 0..length {
                 self.refuse_figure_in(lines[position], &lines[position + 1..], INDENTED);
             }
+        } else {
+            self.note_code(lines[0], length);
         }
         length
     }
@@ -131,6 +138,7 @@ impl Reader<'_> {
             }
             Holds::Code => {}
         }
+        self.note_code(first, length);
         // A quoted example has a longer fence around it, which is closed.
         for &line in inside {
             let is_as_long = line.words().starts_with(opening.marker) && !self.is_code(line, context);
@@ -189,6 +197,7 @@ impl Reader<'_> {
             if html::has_figure(&String::from_iter(element.flat_map(|line| [line.rest, " "])), &[]) {
                 self.refuse(first, NOT_A_FENCE);
             }
+            self.note_code(first, length);
             Some(length)
         }
     }
@@ -224,9 +233,13 @@ impl Reader<'_> {
         let prose = html::prose(line.words());
         if opening::is_in_prose(&prose) {
             self.refuse(line, reason);
-        } else if html::has_figure(&prose, following) {
+        } else if html::has_figure(&prose, following) || templates::has_figure(&prose) {
             self.refuse(line, NOT_A_FENCE);
         }
+    }
+
+    fn note_code(&mut self, first: Line<'_>, length: usize) {
+        self.found.code.push(first.number..first.number + length);
     }
 
     fn refuse(&mut self, line: Line<'_>, text: &'static str) {

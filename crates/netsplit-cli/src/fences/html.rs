@@ -1,5 +1,7 @@
 //! The HTML and JSX in a document: the components that wrap Markdown, and the figures that are written as elements.
 
+use netsplit_scenarios::sequence::fence::LANGUAGE;
+
 use super::line::Line;
 
 /// The attributes with which a `<netsplit-lab>` shows something else than its own text.
@@ -56,14 +58,18 @@ pub(super) fn has_figure(prose: &str, following: &[Line<'_>]) -> bool {
 fn is_figure(tag: &str) -> bool {
     let mut words = tag.split(|letter: char| letter.is_whitespace() || "\"'".contains(letter));
     match words.next() {
-        Some("pre" | "code") => {
-            words.any(|word| word.trim_start_matches("class=").trim_start_matches("language-") == "netsplit")
+        Some("pre" | "code" | "codeblock") => {
+            words.any(|word| is_class_of_figure(word.trim_start_matches("class=")))
         }
         Some("netsplit-lab") => {
             !words.any(|word| word.split_once('=').is_some_and(|(name, _)| RUNS.contains(&name)))
         }
         _ => false,
     }
+}
+
+pub(super) fn is_class_of_figure(class: &str) -> bool {
+    class.trim_start_matches("language-") == LANGUAGE
 }
 
 /// What stands between each `<` and its `>`.
@@ -97,7 +103,7 @@ pub(super) fn prose(mut words: &str) -> String {
 }
 
 /// What follows the next run of exactly this many backticks.
-fn after_span(mut text: &str, ticks: usize) -> Option<&str> {
+pub(super) fn after_span(mut text: &str, ticks: usize) -> Option<&str> {
     loop {
         let run = &text[text.find('`')?..];
         text = run.trim_start_matches('`');

@@ -8,15 +8,19 @@
 //! `tests/dialects/` compares this with the real parsers, and `tests/figure_forms.toml` with `embed.js`.
 
 mod blocks;
+mod comments;
 mod containers;
 mod html;
 mod line;
 mod opening;
 mod options;
 mod strays;
+mod templates;
 
 use std::ops::Range;
 use std::path::Path;
+
+pub(crate) use comments::without_comments;
 
 /// A sequence in a file.
 #[derive(Default)]
@@ -55,12 +59,19 @@ pub(crate) struct Remark {
 pub(crate) struct Figures {
     pub(crate) fences: Vec<Fence>,
     pub(crate) remarks: Vec<Remark>,
+    /// The numbers of the lines of each block that holds no Markdown.
+    code: Vec<Range<usize>>,
 }
 
-impl Fence {
-    /// A text that is not inside another.
-    pub(crate) fn whole(text: String) -> Self {
-        Self { text, ..Self::default() }
+impl Figures {
+    /// Those of a text that is one sequence.
+    pub(crate) fn of_sequence(text: String) -> Self {
+        Self { fences: vec![Fence { text, ..Fence::default() }], ..Self::default() }
+    }
+
+    /// Whether the text has a figure, even one that cannot be reached.
+    pub(crate) fn has_any(&self) -> bool {
+        !self.fences.is_empty() || self.remarks.iter().any(|remark| remark.is_unchecked)
     }
 }
 

@@ -1,9 +1,10 @@
 //! The line that opens a fence, and what it says about the fence's content.
 
+use netsplit_scenarios::sequence::fence::{self, LANGUAGE};
+
 use super::line::Line;
 use super::{Label, escaped};
 
-const LANGUAGE: &str = "netsplit";
 /// The MyST directives whose argument is the language of their content.
 const CODE_DIRECTIVES: [&str; 4] = ["code", "code-block", "code-cell", "sourcecode"];
 /// The other directives whose content is not Markdown. Extensions add many that do hold Markdown, so any other does.
@@ -66,7 +67,7 @@ impl<'a> Opening<'a> {
         };
         if languages.iter().any(|language| language == LANGUAGE) {
             Holds::Sequence
-        } else if languages.iter().any(|language| is_nearly_ours(language)) {
+        } else if languages.iter().any(|language| fence::is_meant(language)) {
             Holds::MistypedSequence
         } else if holds_markdown {
             Holds::Markdown
@@ -132,11 +133,6 @@ impl<'a> Opening<'a> {
         words.retain(|word| !word.is_empty());
         words
     }
-}
-
-fn is_nearly_ours(language: &str) -> bool {
-    language.contains(LANGUAGE)
-        || language.len() <= LANGUAGE.len() + 2 && strsim::damerau_levenshtein(language, LANGUAGE) <= 2
 }
 
 /// Whether the opening of a figure stands anywhere in a line of prose, as it does in the cell of a table.

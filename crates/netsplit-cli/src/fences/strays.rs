@@ -1,4 +1,4 @@
-//! Finds sequences outside the figures of a document: in indented code, in a comment, or in another tool's markup.
+//! Finds sequences outside the figures of a document: in indented code, or in another tool's markup.
 //!
 //! They are no figures, so they are copied as they are. In an exam, that would hand out their answers.
 
@@ -47,14 +47,10 @@ fn begins_sequence(lines: &[&str]) -> bool {
     Draft::new(&text).is_ok_and(|draft| draft.has_system() && !draft.steps().is_empty())
 }
 
-/// A line without the markers of quotes and comments, and without the tags around it.
+/// A line without the markers of quotes, and without the tags around it.
 fn bare(line: &str) -> &str {
-    let mut line = line.trim_start_matches([' ', '\t', '>', '%']);
-    for opening in ["<!--", "{/*", "{#"] {
-        line = line.trim_start_matches(opening);
-    }
-    let line =
-        ["-->", "*/}", "#}", "</"].iter().fold(line, |line, end| line.split(end).next().unwrap_or(line));
+    let line = line.trim_start_matches([' ', '\t', '>']);
+    let line = line.split("</").next().unwrap_or(line);
     let after_tags = line.rsplit_once('>').filter(|_| line.starts_with('<'));
     after_tags.map_or(line, |(_, rest)| rest).trim()
 }

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use netsplit_view::picture::caption;
 use pulldown_cmark::{Event, Parser, Tag};
 
-use crate::shell::{Called, empty_folder, netsplit};
+use crate::shell::{Called, empty_folder, netsplit, netsplit_reading};
 
 const FIGURE: &str = "messages A B\n\"Zoë’s <b>*clock*</b> [1] & $x$\"\nset clocks=vector\nA sends m to B\nexpect send m is at 1";
 
@@ -156,5 +156,27 @@ fn after_a_failure_nothing_is_written() {
         let called = built(&folder, out, options);
         assert!(called.code == code && called.err.contains(words), "{called:?}");
         assert_eq!((fs::read_dir(&folder).unwrap().count(), text(&folder, "notes.md")), (1, notes));
+    }
+}
+
+#[test]
+fn no_picture_and_no_link_has_the_comments_of_its_sequence() {
+    for lines in [
+        "# Secret\nap 2 # Secret\n\"Write #2\" # Secret\nS1 writes C# # Secret\nS2 crashes# Secret\nshow cluster at line 4",
+        "ap 2\nAlice writes A at S1 # Secret\noffer Alice writes at S1 \"#1\" # Secret",
+        "messages A B\nA does a # Secret",
+        "history\nC1: |--Wx1--| # Secret",
+    ] {
+        let plain = lines.replace(" # Secret", "").replace("# Secret", "");
+        let [commented, plain] = [lines, &plain].map(|lines| {
+            let folder = folder("commented", format!("```netsplit\n{lines}\n```\n").as_bytes());
+            assert_eq!(built(&folder, "out.md", &["--page", "https://example.org/"]).code, 0);
+            let mut files = vec![text(&folder, "out.md"), text(&folder, "out-1.svg")];
+            for kind in ["diagram", "movie", "stage"] {
+                files.push(netsplit_reading(&["picture", "-", "--what", kind], lines).out);
+            }
+            files
+        });
+        assert!(commented == plain && !plain[2].is_empty(), "{lines}");
     }
 }

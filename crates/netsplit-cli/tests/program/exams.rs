@@ -9,12 +9,10 @@ fn an_exam_is_not_written_while_a_sequence_in_it_is_no_figure() {
     let figure = "```netsplit\nraft 3\nwho can be elected?\n```\n\n";
     for (stray, line) in [
         ("Q1.\n\n    ```netsplit\n    raft 3\n    S1 is elected\n    expect S1 leads\n    ```\n", 9),
-        ("<!--\n```netsplit\nraft 3\nS1 is elected\n```\n-->\n", 8),
-        ("{{< highlight netsplit >}}\nmessages A B\nA does a\n{{< /highlight >}}\n", 7),
+        ("{{< highlight text >}}\nmessages A B\nA does a\n{{< /highlight >}}\n", 7),
         ("{% highlight text %}\nquorums 3\nset r=1\n\nS1 reads\n{% endhighlight %}\n", 7),
         ("```text\nraft 3\nS1 is electd\nexpect S1 leads\n```\n", 7),
-        ("% history\n% P1: W(x)a\n", 6),
-        ("<!-- expect S1 leads -->\n", 6),
+        ("> history\n> P1: W(x)a\n", 6),
     ] {
         let folder = folder("strays", [figure, stray].concat().as_bytes());
         let called = built(&folder, "exam.md", &["--question"]);
@@ -29,6 +27,36 @@ fn an_exam_is_not_written_while_a_sequence_in_it_is_no_figure() {
         built(&folder("prose", [figure, prose].concat().as_bytes()), "exam.md", &["--question"]).code,
         0
     );
+}
+
+#[test]
+fn the_students_copy_has_no_comments() {
+    let figure = "```netsplit\nraft 3\nwho can be elected?\n```\n";
+    for (written, kept) in [
+        ("<!-- Secret -->", ""),
+        ("Who? <!-- Secret --> Why? <!-- Secret -->", "Who?  Why?"),
+        ("- One\r\n  <!-- Secret\r\n\r\n  Secret -->\r\n- Two", "- One\r\n\r\n\r\n\r\n- Two"),
+        ("<div>\n    <!-- Secret -->\n</div>", "<div>\n\n</div>"),
+        ("<!--\n```netsplit\nraft 3\nexpect S1 leads\n```\n-->", "\n\n\n\n\n"),
+        ("A ` alone.\n\n<!-- Secret ` -->", "A ` alone.\n\n"),
+        ("{/* Secret */}\n{# Secret #}", "\n"),
+        ("{% comment %}\nSecret\n{%- endcomment -%}", "\n\n"),
+        ("Text\n\n% Secret\n> [//]: # (Secret)\n[comment]: <> (Secret)", "Text\n\n\n>\n"),
+        ("---\ntitle: Exam\n# Secret\n---\n# Exam", "---\ntitle: Exam\n\n---\n# Exam"),
+    ] {
+        let folder = folder("comments", format!("{written}\n\n{figure}").as_bytes());
+        let called = built(&folder, "exam.md", &["--question"]);
+        assert_eq!(called.code, 0, "{written}: {called:?}");
+        assert_eq!(text(&folder, "exam.md").split_once("\n\n![").unwrap().0, kept);
+    }
+    let shown = "% Exam\n% Ada\n\n# One {#one}\n\n5 % of `<!-- a -->`\n\n```html\n<!-- b -->\n% c\n```\n\n    <!-- d -->\n";
+    let folder = folder("no-comments", format!("{shown}\n{figure}").as_bytes());
+    assert_eq!(built(&folder, "exam.md", &["--question"]).code, 0);
+    assert!(text(&folder, "exam.md").starts_with(shown));
+
+    fs::write(folder.join("notes.md"), format!("{figure}\nWho? <!-- Secret")).unwrap();
+    let called = built(&folder, "exam.md", &["--question"]);
+    assert!(called.code == 2 && called.err.contains("notes.md:6: this comment does not end"), "{called:?}");
 }
 
 #[test]

@@ -95,10 +95,14 @@ fn a_quoted_fence_stays_as_it_is() {
         "{/*\n@\n*/}",
         "% ```netsplit\n% cp 2\n% ```",
         "<pre>\n@\n</pre>",
+        "{% include netsplit.html %}\n\n    @",
+        "{% raw %}\n\n    @\n\n{% endraw %}",
+        "{{< tab >}}\n{{< /tab >}}\n\n    @\n\n{{< tab >}}\n{{< /tab >}}",
+        "Write `{% highlight netsplit %}` or {{</* highlight netsplit */>}}.",
         "Begin with ```` ```netsplit ````, or with ```netsplit and a title.",
     ] {
         let document = with_fence(document, "cp 2");
-        let (called, copy) = drawn("quoted", "in.md", &document, &["--question"]);
+        let (called, copy) = drawn("quoted", "in.md", &document, &[]);
         assert_eq!(copy, Some(document), "{called:?}");
     }
 }
@@ -122,6 +126,15 @@ fn a_fence_beyond_reach_fails_at_its_line_and_nothing_is_written() {
         ("> ```netsplit\n> raft 3\n\nexpect S1 leads", 1),
         ("```{eval-rst}\n.. code-block:: netsplit\n\n   cp 2\n```", 2),
         ("```{literalinclude} a.netsplit\n:language: netsplit\n```", 2),
+        ("{% highlight netsplit %}\ncp 2\n{% endhighlight %}", 1),
+        ("{%- highlight Netsplit linenos -%}\ncp 2\n{%- endhighlight -%}", 1),
+        ("{{< highlight \"netsplit\" >}}\ncp 2\n{{< /highlight >}}", 1),
+        ("{% codeblock lang:netsplit %}\ncp 2\n{% endcodeblock %}", 1),
+        ("~~~\ncp 2\n~~~\n{: .language-netsplit}", 4),
+        ("<CodeBlock language=\"netsplit\">cp 2</CodeBlock>", 1),
+        ("{{< tabs >}}\n  {{< tab \"AP\" >}}\n\n    @\n\n  {{< /tab >}}\n{{< /tabs >}}", 4),
+        ("{{% notice %}}\n\n    @\n\n{{% /notice %}}", 3),
+        ("{% tabs a %}\n\n    {% tab a AP %}\n    @\n    {% endtab %}\n\n{% endtabs %}", 4),
         (&too_deep, 1),
     ] {
         let (called, copy) = drawn("beyond", "in.md", &with_fence(&format!("@\n\n{document}"), "cp 2"), &[]);

@@ -139,3 +139,39 @@ fn an_edited_solution_does_not_stay_beside_a_question() {
     succeeds(&folder, "netsplit picture two.md --out out.md && echo >> out-2.svg");
     is_refused(&folder, "picture one.md --question --out out.md", "out-2.svg may show answers");
 }
+
+#[test]
+fn swapped_arguments_replace_no_source() {
+    let folder = inputs("swapped");
+    succeeds(&folder, "netsplit picture one.md --out out.md && netsplit picture a.netsplit --out a.svg");
+    is_refused(&folder, "picture out.md --out one.md", "one.md has figures");
+    is_refused(&folder, "picture two.md --out one.md", "one.md has figures");
+    is_refused(&folder, "picture a.svg --out a.netsplit", "a.netsplit is no SVG");
+    // A build may copy the whole folder first.
+    succeeds(&folder, "cp one.md copy.md && netsplit picture one.md --out copy.md");
+}
+
+#[test]
+fn one_picture_replaces_only_a_picture() {
+    let folder = inputs("single");
+    is_refused(&folder, "picture a.netsplit --out one.md", "one.md names a Markdown document");
+    is_refused(&folder, "picture raft/lab --out new.qmd", "new.qmd names a Markdown document");
+    is_refused(&folder, "picture a.netsplit --out s.json", "s.json is no SVG");
+    succeeds(&folder, "touch a && netsplit picture a.netsplit --out a && netsplit picture s.json --out a");
+}
+
+#[test]
+fn documents_that_differ_only_in_their_endings_both_keep_their_pictures() {
+    let folder = inputs("endings");
+    let commands = ["netsplit picture two.md --out out.md", "netsplit picture one.md --out out.qmd"];
+    succeeds(&folder, &commands.join(" && "));
+    let first = contents(&folder);
+    for (document, picture) in
+        [("out.md", "out-1.svg"), ("out.md", "out-2.svg"), ("out.qmd", "out.qmd-1.svg")]
+    {
+        let text = fs::read_to_string(folder.join(document)).unwrap();
+        assert!(text.contains(&format!("./{picture}")) && folder.join(picture).exists(), "{picture}: {text}");
+    }
+    succeeds(&folder, &commands.join(" && "));
+    assert!(contents(&folder) == first);
+}
