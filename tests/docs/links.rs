@@ -121,3 +121,10 @@ fn every_source_path_exists() {
     }
     assert_eq!(missing, [""; 0]);
 }
+
+/// The manual turns such a link into one to the essay itself. On GitHub, it leads to figures that nobody can play.
+#[test]
+fn the_readme_sends_nobody_to_the_source_of_the_essay() {
+    let is_to_essay = |event: &Event<'_>| matches!(event, Event::Start(Tag::Link { dest_url, .. }) if dest_url.starts_with("learn/"));
+    assert!(!events(&root().join("README.md")).iter().any(is_to_essay));
+}
