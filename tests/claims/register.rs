@@ -6,7 +6,7 @@ use netsplit_scenarios::faults::profile::FaultKind;
 use netsplit_seeds::at_least;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::history::{Function, OpRow, Outcome, Value};
-use netsplit_sim::id::{Link, NodeId, Step};
+use netsplit_sim::id::{Link, Step};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimDuration;

@@ -75,12 +75,20 @@ const NEW_DIGESTS: [(usize, &str); 11] = [
     (47, "1c358f63ecf51dd3"),
 ];
 
+/// The lines of `6be88e08-played.jsonl` in which a coordinator had suspected a replica, and their digests today.
+const WITHOUT_SUSPICION: [(usize, &str); 1] = [(8, "137ec41db26a6997")];
+
 #[test]
 fn every_released_sequence_has_its_digest() {
     let rows = |file: usize| (1..).zip(RELEASED[file].lines()).map(move |(line, row)| (file, line, row));
     for (file, line, row) in (1..RELEASED.len()).flat_map(rows) {
         let row: Value = serde_json::from_str(row).unwrap();
-        let new = NEW_DIGESTS.iter().find(|(own, _)| file == 1 && *own == line).map(|(_, digest)| *digest);
+        let changed: &[_] = match file {
+            1 => &NEW_DIGESTS,
+            4 => &WITHOUT_SUSPICION,
+            _ => &[],
+        };
+        let new = changed.iter().find(|(own, _)| *own == line).map(|(_, digest)| *digest);
         // A transcript has no run.
         let Some(digest) = new.or(row["digest"].as_str()).filter(|digest| !digest.is_empty()) else {
             continue;

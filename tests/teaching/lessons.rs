@@ -52,6 +52,7 @@ fn every_lesson_passes_the_checks_that_a_teachers_own_gets() {
         assert_ne!(copy.lesson.digest, lesson.digest, "a copy must not grade the sheets of its original");
         copy.lesson.name.clone_from(&lesson.name);
         copy.lesson.digest.clone_from(&lesson.digest);
+        copy.lesson.digest_for_students = None;
         assert_eq!(copy.lesson, *lesson);
         assert!(lesson.goals().all(|(_, goal)| goal.solution.is_some()), "{}", lesson.name);
         found.extend(verify::problems(&copy).iter().map(ToString::to_string));

@@ -36,7 +36,7 @@ fn compare(run: &mut dyn Run, name: &str) -> Verdict {
     while run.step_forward().unwrap() != Progress::Ended {
         oracle.observe(run);
         let verdict = oracle.verdict(run);
-        assert_eq!(assessed(run), verdict, "{name}, step {}: {:#?}", run.step().0, run.history());
+        assert_eq!(assessed(run), verdict, "{name}, step {}", run.step().0);
         for write in verdicts[verdicts.len() - 1].lost.difference(&verdict.lost) {
             let heirs = oracle.heirs(*write, true);
             let is_back = oracle.holders(run, &heirs).iter().any(|id| run.status(*id) != NodeStatus::Crashed);

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_sim::copies::{Precedence, StoredCopy};
-use netsplit_sim::describe::Window;
+use netsplit_sim::describe::{LogKind, Window};
 use netsplit_sim::event::EventKind;
 use netsplit_sim::history::{Moment, OpRow, Operation, Outcome, Value};
 use netsplit_sim::id::NodeId;
@@ -29,15 +29,15 @@ pub(super) struct Verdict {
 #[derive(Default)]
 pub(super) struct Oracle {
     copies: BTreeMap<NodeId, Vec<StoredCopy>>,
-    /// The entries that each server's log has or had, since a snapshot may replace them as soon as they are committed.
-    logs: BTreeMap<NodeId, BTreeMap<u64, Operation>>,
+    /// The operations in each server's log, by index.
+    entries: BTreeMap<NodeId, Vec<(u64, Operation)>>,
     /// The crashed servers without which a leader has gone on.
     left_behind: BTreeSet<NodeId>,
     /// Pairs of an old and a new write.
     overwrites: BTreeSet<[Write; 2]>,
     overlaps: BTreeSet<[Write; 2]>,
     conflicts: BTreeSet<[Write; 2]>,
-    /// The replacements of this instant. An answer that arrives at the same time still counts as later.
+    /// All replacements so far, each with its moment.
     replaced: Vec<([Write; 2], Moment)>,
 }
 
@@ -110,17 +110,13 @@ impl Oracle {
         let after = run.state_facts().copies(server, &KEYS);
         let before = self.copies.insert(server, after.clone()).unwrap_or_default();
         let has = |key, value| after.iter().any(|copy| (copy.key, copy.value) == (key, value));
-        if let Some(log) = self.committed_writes(run, server) {
-            for (place, new) in log.iter().enumerate() {
-                let old = log[..place].iter().rfind(|old| old.key == new.key);
-                old.into_iter().for_each(|old| self.replace(run, new.key, [old.value, new.value], now));
-            }
-            let last = |key| log.iter().rfind(|write| write.key == key);
-            assert!(
-                KEYS.into_iter().filter_map(last).all(|write| has(write.key, write.value)),
-                "{log:?}: {after:?}"
-            );
-            return;
+        if let Some(log) = run.checks().script().and_then(|script| script.writes(server)) {
+            assert!(log.iter().all(|write| has(write.key, write.value)), "{log:?}: {after:?}");
+            let in_order = Vec::from_iter(log.iter().map(|write| (write.key, write.value)));
+            return self.apply(run, &log, &in_order, now);
+        }
+        if run.facts().log().is_some() {
+            return self.observe_log(run, server, [&before, &after], now);
         }
         for (key, held) in run.replicas() {
             let shown = held.get(&server).into_iter().flatten();
@@ -142,27 +138,38 @@ impl Oracle {
         }
     }
 
-    /// The writes that a server has applied, in their order, if it has a log.
-    fn committed_writes(&mut self, run: &dyn Run, server: NodeId) -> Option<Vec<Operation>> {
-        if run.facts().log().is_none() {
-            return run.checks().script()?.writes(server);
-        }
+    /// A log's copies are in its order, with those of its snapshot first.
+    fn observe_log(&mut self, run: &dyn Run, server: NodeId, copies: [&[StoredCopy]; 2], now: Moment) {
+        let [before, after] = copies.map(|all| Vec::from_iter(all.iter().map(|copy| (copy.key, copy.value))));
         let view = run.node_in(server, Window::ALL);
-        let (panel, log) = (view.logs().next()?, self.logs.entry(server).or_default());
-        log.retain(|index, _| *index <= panel.last && panel.entries.iter().all(|cell| cell.index != *index));
-        log.extend(run.state_facts().server(server, &view).operations);
-        // What a snapshot from another server covers was never in this log.
-        let has_gap = log.range(..=panel.settled).any(|(_, write)| {
-            write.overwrites() && self.copies[&server].iter().all(|copy| copy.key != write.key)
-        });
-        let mut applied = Vec::new();
-        for (_, operation) in log.range(..=panel.settled).filter(|_| !has_gap) {
-            // A retry may be in the log twice, but takes effect once.
-            if operation.overwrites() && !applied.contains(operation) {
-                applied.push(*operation);
+        let settled = view.logs().next().map_or(0, |log| log.settled);
+        let mut entries = run.state_facts().server(server, &view).operations;
+        entries.retain(|(_, operation)| operation.overwrites());
+        assert!(
+            entries.iter().all(|(_, write)| after.contains(&(write.key, write.value))),
+            "{entries:?}: {after:?}"
+        );
+        let committed = |entries: &[(u64, Operation)]| {
+            Vec::from_iter(entries.iter().filter(|(index, _)| *index <= settled).map(|(_, write)| *write))
+        };
+        self.apply(run, &committed(&entries), &after, now);
+        let earlier = self.entries.insert(server, entries).unwrap_or_default();
+        // Raft's leader may replace entries with a snapshot in the very step that commits them.
+        if run.facts().log() == Some(LogKind::Matching) && run.facts().is_leader(view.role) {
+            self.apply(run, &committed(&earlier), &before, now);
+        }
+    }
+
+    /// Each of these writes overwrites the one before it in a log. A retry may be there twice, but takes effect once.
+    fn apply(&mut self, run: &dyn Run, writes: &[Operation], log: &[(u32, Value)], now: Moment) {
+        let firsts = Vec::from_iter((0..log.len()).filter(|place| !log[..*place].contains(&log[*place])));
+        for write in writes {
+            let earlier =
+                firsts.iter().map(|place| log[*place]).take_while(|it| *it != (write.key, write.value));
+            if let Some((key, old)) = earlier.filter(|(key, _)| *key == write.key).last() {
+                self.replace(run, key, [old, write.value], now);
             }
         }
-        Some(applied)
     }
 
     /// The values on any server that would not give way to this one.

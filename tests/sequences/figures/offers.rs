@@ -78,7 +78,7 @@ fn a_wrong_offer_is_an_error_on_its_line_with_the_remedy() {
         offer set r=1|9
             r (9) and w (2) must not exceed n (3): there are no more replicas
         offer set rr=1|2
-            expected a parameter, but found “rr”. Write one of: preset, n, r, w, quorum, hinted_handoff, read_repair, anti_entropy, reconciliation, propagation, members, virtual_nodes, ring, sync_writes, replica_timeout, request_timeout, probe_interval, handoff_interval, anti_entropy_interval, client_timeout, gc_grace, read_level, write_level, speculative_retry, hint_window, region_n, skip_dead_coordinator, client_timestamps, read_timeout, down_after, relay_writes, round_robin
+            expected a parameter, but found “rr”. Write one of: preset, n, r, w, quorum, hinted_handoff, read_repair, anti_entropy, reconciliation, propagation, members, virtual_nodes, ring, sync_writes, failure_detector, replica_timeout, request_timeout, probe_interval, handoff_interval, anti_entropy_interval, client_timeout, gc_grace, read_level, write_level, speculative_retry, hint_window, region_n, skip_dead_coordinator, client_timestamps, read_timeout, down_after, relay_writes, round_robin
         offer Bob "Look" at S2
             a label stands between two quotes at the end of the line, as in `offer Bob reads at West "Look"`
         offer Bob reads at S2 "A label that is far too long"

@@ -265,7 +265,14 @@ fn a_write_that_loses_a_conflict_alarms_marks_its_client_and_is_explained() {
     assert_eq!(marks(both, taps), [Ending::Done, Ending::Lost]);
     assert_eq!(marks(both, &format!("{taps}, Write: Alice")), [Ending::Done, Ending::Done]);
     assert_eq!(marks(both, "Write: Alice, Write: Bob"), [Ending::Done, Ending::Done]);
-    expect![""].assert_eq(&why(both, taps));
+    expect![[r#"
+        Alice writes A. S1 answers without waiting for another server.
+        The wall stops A on its way from S1 to S2.
+        Bob writes B. S2 answers without waiting for another server.
+        S1 compares its own value with S2's for x and keeps the one with the later timestamp: A is dropped. S1 no longer has A.
+        A was acknowledged, but has lost a conflict: B was written without it, and has the later timestamp.
+        Without the wall, A is not lost.
+    "#]].assert_eq(&why(both, taps));
 }
 
 #[test]
@@ -281,7 +288,13 @@ fn a_write_of_the_scene_is_lost_with_the_last_disk() {
 #[test]
 fn quorums_try_every_request_afresh_unless_the_author_asks_for_failure_detection() {
     let price = "quorums 3; set w=3, r=1; S3 crashes; offer Alice writes at S1";
-    expect![""].assert_eq(&told(price, "Write, Write"));
+    expect![[r#"
+        Alice got no answer. S1 cannot reach S3. Only S1 and S2 have A. Why?
+            S1: A. S2: A. S3: down.
+        Alice got no answer. S1 cannot reach S3. Only S1 and S2 have B. Why?
+            S1: B. S2: B. S3: down.
+    "#]]
+    .assert_eq(&told(price, "Write, Write"));
     assert_eq!(marks(price, "Write, Write"), [Ending::NoAnswer]);
     assert_eq!(marks(&price.replace("r=1", "failure_detector=true"), "Write, Write"), [Ending::Refused]);
     let unheard = "quorums 3; offer Alice writes at S1, reaching nobody; offer Bob reads at S1";

@@ -25,7 +25,8 @@ fn a_loss_is_reported_and_explained_whatever_follows_it() {
     for lines in [LATER_WRITE, LOST_DISK, CRASHED_LEADER, ALL_DISKS] {
         let run = call("run", lines);
         assert!(run.code == 1 && run.out.contains("✗ 1 acknowledged write is lost"), "{lines}: {run:?}");
-        assert!(run.out.contains("Why A was lost"), "{lines}: {run:?}");
+        let picture = netsplit_reading(&["picture", "-", "--what", "why"], &lines.replace("; ", "\n"));
+        assert!(picture.out.contains("Why A was lost"), "{lines}: {picture:?}");
         assert_eq!(call("check", lines).code, 1, "{lines}");
         assert_eq!(call("run", &format!("{lines}; expect A is lost")).code, 0, "{lines}");
         assert!(call("run", &format!("{lines}; expect A is not lost")).out.contains("Not met"), "{lines}");

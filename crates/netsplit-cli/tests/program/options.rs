@@ -22,6 +22,8 @@ fn every_command_takes_set_seed_until_and_out() {
         let words = format!("{command} raft/playground {usual} --out");
         netsplit(&Vec::from_iter(words.split(' ').chain([path.as_str()])));
         assert_eq!(fs::read_to_string(&path).unwrap(), printed(usual), "{command}");
+        // A picture replaces no other kind of file.
+        fs::remove_file(&path).unwrap();
     }
 }
 

@@ -212,7 +212,7 @@ fn the_copy_for_students_has_no_comments_in_its_sequences() {
 
 #[test]
 fn a_puzzle_is_solved_without_the_comments_that_only_the_teacher_has() {
-    let puzzles = include_str!("../../../../lessons/puzzles.md");
+    let puzzles = include_str!("../../../../lessons/exam-puzzles.md");
     let commented = puzzles.replacen("messages A B C\n", "# Secret\nmessages A B C # Secret\n# Secret\n", 1);
     let file = file_with("puzzles.md", &commented);
     let called = netsplit(&["check-solution", "--lesson", &file, &solved(puzzles, None)]);

@@ -61,32 +61,46 @@ impl Holdings {
 /// What a copy at this server counts as. With consensus, it is an election that decides about a crashed server's
 /// entries, and it may yet win one.
 fn holding_at(run: &dyn Run, server: NodeId) -> Holding {
-    let facts = run.facts();
     if run.status(server) != Status::Crashed {
         return Holding::Running;
     }
+    let facts = run.facts();
     let has_failover = facts.precedence() == Some(Precedence::Leader) && facts.log().is_none();
-    let crash = last_crash(run, server);
-    let has_led_since = |other: NodeId| {
-        let roles = run.roles(other);
-        let since = roles.partition_point(|(moment, _)| moment.step <= crash).saturating_sub(1);
-        let mut roles = roles[since..].iter().take_while(|(moment, _)| moment.step <= run.step());
-        other != server && roles.any(|(_, role)| facts.is_leader(*role))
-    };
-    if has_failover && run.topology().servers().any(has_led_since) {
+    let crash = crashes_and_restarts(run, server).last().map_or(Step(0), |(step, _)| *step);
+    if has_failover && run.topology().servers().any(|other| has_led_since(run, other, crash)) {
         Holding::Abandoned
     } else {
         Holding::Down
     }
 }
 
-/// The step since which a crashed server has been down.
-fn last_crash(run: &dyn Run, server: NodeId) -> Step {
-    let crash = |index: usize| {
-        let is_crash = matches!(run.fault_schedule()[index].what, Intervention::Crash(id, _) if id == server);
-        run.outcome(index).filter(|applied| is_crash && applied.refused.is_none())
+/// Whether a server has been a running leader after this step or any later one.
+fn has_led_since(run: &dyn Run, server: NodeId, since: Step) -> bool {
+    let (roles, outages) = (run.roles(server), crashes_and_restarts(run, server));
+    let leads_after = |step: Step| {
+        let role = roles.iter().rfind(|(moment, _)| moment.step <= step);
+        // A crashed server has some role too.
+        let is_down =
+            outages.iter().rfind(|(at, _)| *at <= step).is_some_and(|(_, it)| *it == Status::Crashed);
+        !is_down && role.is_some_and(|(_, role)| run.facts().is_leader(*role))
     };
-    (0..run.applied()).rev().find_map(crash).map_or(Step(0), |applied| applied.moment.step)
+    let changes = roles.iter().map(|(moment, _)| moment.step).chain(outages.iter().map(|(step, _)| *step));
+    changes.filter(|step| (since..=run.step()).contains(step)).chain([since]).any(leads_after)
+}
+
+/// When a server has crashed and restarted, each with its status afterwards.
+fn crashes_and_restarts(run: &dyn Run, server: NodeId) -> Vec<(Step, Status)> {
+    let change = |index: usize| {
+        let status = match run.fault_schedule()[index].what {
+            Intervention::Crash(id, _) if id == server => Status::Crashed,
+            Intervention::Restart(id) if id == server => Status::Up,
+            _ => return None,
+        };
+        run.outcome(index)
+            .filter(|applied| applied.refused.is_none())
+            .map(|applied| (applied.moment.step, status))
+    };
+    (0..run.applied()).filter_map(change).collect()
 }
 
 fn crashed(run: &dyn Run) -> impl Iterator<Item = NodeId> {

@@ -29,7 +29,7 @@ pub fn sentence(run: &dyn Run, names: &Account, row: Row, fate: WriteFate) -> St
         }
         WriteFate::Lost(Loss::ReplacedBy(other)) if other < row => {
             say!(
-                "{write} was acknowledged but lost: the older {other} has prevailed",
+                "{write} was acknowledged but lost: {other} has prevailed, though it is older",
                 write,
                 other = name(other)
             )

@@ -124,23 +124,31 @@ fn a_screen_reader_hears_that_a_read_is_stale() {
 
 #[test]
 fn healing_tells_what_has_won_and_only_ap_loses_a_write() {
+    let mut conflicts = 0;
     for millis in (400..800).step_by(37) {
         for (path, words) in [
-            ("register/lab-ap", "is lost."),
+            ("register/lab-ap", "all have caught up"),
             ("register/lab-cp", "all have caught up"),
             ("quorum-replication/lab-nrw", "The replicas agree again"),
         ] {
             let mut model = divided(path, millis);
             assert_eq!(Heal::default().ending(model.session().run()), None);
+            // A write that reaches its server only after the heal simply overwrites the other side's.
+            let run = model.session().run();
+            let write = run.history().iter().rfind(|row| row.operation.overwrites()).unwrap();
+            let is_conflict = path.ends_with("ap") && write.received_by(run.step()).is_some();
+            let words = if is_conflict { "has lost a conflict" } else { words };
+            conflicts += usize::from(is_conflict);
             model.update(Msg::Intervene { what: Intervention::RemoveWall(WallId(1)), sketch: None });
             play(&mut model, 290);
             let told = Heal::default().ending(model.session().run()).map(|it| it.text).unwrap_or_default();
             assert!(
-                told.contains(words) && told.contains("lost") == path.ends_with("ap"),
+                told.contains(words) && told.contains("lost") == is_conflict,
                 "{path} after {millis} ms: {told}"
             );
         }
     }
+    assert!(conflicts > 7, "only {conflicts} of 11 heals end a conflict");
 }
 
 #[test]

@@ -13,36 +13,63 @@ pub(super) struct Replacements {
     /// In the order of their steps.
     pub(super) all: Rc<Vec<Replacement>>,
     /// The latest write of each value of each key.
-    writes: Rc<BTreeMap<(u32, Value), Write>>,
+    writes: Rc<BTreeMap<Written, Write>>,
+}
+
+/// A key with a value, in two thirds of the memory of that pair.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Written {
+    key: u32,
+    is_delete: bool,
+    number: i64,
+}
+
+impl Written {
+    fn new(key: u32, value: Value) -> Self {
+        match value {
+            Value::Absent => Self { key, is_delete: true, number: 0 },
+            Value::Number(number) => Self { key, is_delete: false, number },
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug)]
 struct Write {
     row: u32,
-    /// The row that has replaced it last. Every replica reports that, and only the first report is news.
-    successor: Option<u32>,
+    /// The row that has taken its place last, which at first is its own. Every replica reports a replacement, and only
+    /// the first report is news.
+    successor: u32,
 }
 
 impl Replacements {
     /// Records that a write was invoked.
     pub(super) fn add_write(&mut self, moment: Moment, row: u32, operation: Operation) {
         if let Some(earlier) = self.index(row, operation) {
-            Rc::make_mut(&mut self.all).push(Replacement { moment, old: earlier.row, new: row });
+            self.push(Replacement { moment, old: earlier.row, new: row });
         }
     }
 
-    fn index(&mut self, row: u32, operation: Operation) -> Option<Write> {
-        Rc::make_mut(&mut self.writes)
-            .insert((operation.key, operation.value), Write { row, successor: None })
+    fn index(&mut self, row: u32, Operation { key, value, .. }: Operation) -> Option<Write> {
+        Rc::make_mut(&mut self.writes).insert(Written::new(key, value), Write { row, successor: row })
+    }
+
+    fn push(&mut self, replacement: Replacement) {
+        let all = Rc::make_mut(&mut self.all);
+        // Doubling would take megabytes of a long run's budget for nothing.
+        if all.len() == all.capacity() {
+            all.reserve_exact(all.len() / 8 + 16);
+        }
+        all.push(replacement);
     }
 
     /// Records that a server has replaced a value. One that nobody has written, such as the initial one, is no news.
     pub(super) fn add_at_server(&mut self, moment: Moment, key: u32, [old, new]: [Value; 2]) {
         let Some(new) = self.row(key, new) else { return };
-        if let Some(old) = Rc::make_mut(&mut self.writes).get_mut(&(key, old))
-            && old.successor.replace(new) != Some(new)
+        if let Some(write) = Rc::make_mut(&mut self.writes).get_mut(&Written::new(key, old))
+            && std::mem::replace(&mut write.successor, new) != new
         {
-            Rc::make_mut(&mut self.all).push(Replacement { moment, old: old.row, new });
+            let old = write.row;
+            self.push(Replacement { moment, old, new });
         }
     }
 
@@ -51,12 +78,12 @@ impl Replacements {
         if let Some((old, new)) = self.row(key, old).zip(self.row(key, new))
             && self.all.last() != Some(&Replacement { moment, old, new })
         {
-            Rc::make_mut(&mut self.all).push(Replacement { moment, old, new });
+            self.push(Replacement { moment, old, new });
         }
     }
 
     fn row(&self, key: u32, value: Value) -> Option<u32> {
-        self.writes.get(&(key, value)).map(|write| write.row)
+        self.writes.get(&Written::new(key, value)).map(|write| write.row)
     }
 
     /// Discards all that came after a step. `rows` is the history up to there.
@@ -70,7 +97,7 @@ impl Replacements {
 
     pub(super) fn bytes(&self) -> usize {
         // A tree whose keys arrive in ascending order is half empty.
-        let index = 2 * self.writes.len() * size_of::<((u32, Value), Write)>();
+        let index = 2 * self.writes.len() * size_of::<(Written, Write)>();
         self.all.capacity() * size_of::<Replacement>() + index
     }
 }

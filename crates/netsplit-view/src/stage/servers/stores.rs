@@ -76,7 +76,7 @@ pub(in crate::stage) fn named_rows(run: &dyn Run, node: &NodePicture) -> Vec<Str
         Some(Panel::Log(log)) => {
             let item = |it: &LogCell| match log.list_name() {
                 Some(_) => it.title.clone(),
-                None => entry_in_words(it, log, &facts),
+                None => entry_in_words(it, &log.entries, &facts),
             };
             let items = Vec::from_iter(log.entries.iter().map(item));
             let earlier = |count: usize| if (count as u64) < log.last { "… " } else { "" };
@@ -94,11 +94,11 @@ pub(in crate::stage) fn named_rows(run: &dyn Run, node: &NodePicture) -> Vec<Str
 }
 
 /// A row has no legend, so it uses no signs. It has the terms only if they differ.
-fn entry_in_words(entry: &LogCell, log: &LogPanel, facts: &ServerFacts) -> String {
+fn entry_in_words(entry: &LogCell, shown: &[LogCell], facts: &ServerFacts) -> String {
     match facts.entries.iter().find(|(index, _)| *index == entry.index) {
         Some((_, EntryKind::Read { .. })) => say!("read").to_owned(),
         Some((_, EntryKind::NoOp)) => say!("no-op").to_owned(),
-        _ if log.entries.iter().all(|other| other.epoch == entry.epoch) => entry.label.clone(),
+        _ if shown.iter().all(|other| other.epoch == entry.epoch) => entry.label.clone(),
         _ => [entry.label.clone(), format::subscript(entry.epoch)].concat(),
     }
 }
@@ -127,28 +127,24 @@ fn list_row(list: &LogPanel, letters: usize) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use netsplit_scenarios::open::open;
-    use netsplit_scenarios::sequence::play;
-    use netsplit_sim::id::NodeId;
-
-    use super::entry_in_words;
-
-    fn row(lines: &str) -> Vec<String> {
-        let mut run = open(&play(&lines.replace("; ", "\n")).unwrap().record).unwrap();
-        run.seek(run.until()).unwrap();
-        let _names = run.use_names();
-        let view = run.node(NodeId::server(0));
-        let (log, facts) = (view.logs().next().unwrap(), run.state_facts().server(NodeId::server(0), &view));
-        log.entries.iter().map(|entry| entry_in_words(entry, log, &facts)).collect()
-    }
+    use super::{EntryKind, LogCell, ServerFacts, entry_in_words};
 
     #[test]
     fn a_log_in_one_row_has_words_instead_of_signs() {
-        let first = "raft 3; set leader_noop=true; S1 is elected; S1 writes A; S1 reads";
-        assert_eq!(row(first), ["no-op", "A", "read"]);
-        assert_eq!(
-            row(&format!("{first}; S2 is elected; S2 writes B")),
-            ["no-op", "A₁", "read", "no-op", "B₂"]
-        );
+        let cell = |(index, (label, epoch)): (u64, (&str, u64))| LogCell {
+            index,
+            label: label.to_owned(),
+            epoch,
+            settled: true,
+            durable: true,
+            title: String::new(),
+        };
+        let cells = Vec::from_iter((1..).zip([("·", 1), ("A", 1), ("?x", 1), ("B", 2)]).map(cell));
+        let entries = vec![(1, EntryKind::NoOp), (3, EntryKind::Read { key: "x".to_owned() })];
+        let facts = ServerFacts { entries, ..ServerFacts::default() };
+        let row =
+            |shown: &[LogCell]| Vec::from_iter(shown.iter().map(|it| entry_in_words(it, shown, &facts)));
+        assert_eq!(row(&cells[..3]), ["no-op", "A", "read"]);
+        assert_eq!(row(&cells[1..]), ["A₁", "read", "B₂"]);
     }
 }

@@ -9,7 +9,7 @@ pub(super) const IDLE: Limits = Limits { stride: 1_024, keyframe_bytes: 3 << 20,
 /// Combined budget for the events, keyframes and operations of the current branch.
 const SHOWN_BYTES: usize = 24 << 20;
 /// Events get at least this much, even if that exceeds the combined budget.
-const FEWEST_EVENT_BYTES: usize = 5 << 20;
+const FEWEST_EVENT_BYTES: usize = 4 << 20;
 /// Keyframes give way until they are this many steps apart. Beyond that, seeking would lag.
 const WIDEST_STRIDE: u64 = 8_192;
 
