@@ -47,7 +47,7 @@ use crate::state::judging::{LiveResults, Searched};
 use crate::state::layout::{Guidance, Layout, Task};
 use crate::state::model::import::Import;
 use crate::state::model::sequence::{self, OpenSequence};
-use crate::state::model::teaching::change::LessonChange;
+use crate::state::model::teaching::change::{LessonChange, LessonEdit};
 use crate::state::model::teaching::goal_progress::Goals;
 use crate::state::model::teaching::own_lesson;
 use crate::state::model::ui::history_view::HistoryViewChange;
@@ -86,6 +86,7 @@ parts! {
         apply: fn(&mut Model, Msg) -> Result<Effects, Missing> = Model::apply_any,
         fragment: fn(&Model, &Position) -> String = Model::fragment,
         code_in_editor: fn(&Model) -> Option<String> = Model::code_in_editor,
+        name_of_edit: fn(&str, &str) -> Option<String> = crate::state::session::name_of_edit,
         keep_protocol: fn(&App, &str) = App::keep_protocol,
         keep_sequence: fn(&mut Model, &dyn Storage, &str) = drafts::keep_sequence,
         read_file: fn(&AppHandle, web_sys::File) = files::opening::read_file,
@@ -182,6 +183,7 @@ parts! {
     WORK: Work = work in dialogs {
         keep: fn(&mut App, bool) = App::keep_work,
         own_tab: fn(&AppHandle, &Model) -> Option<Html> = crate::embed::own_tab::offer,
+        file_note: fn(&AppHandle) -> Option<Html> = crate::widgets::work_file::offer,
         offer_file: fn(&mut Model) = Model::offer_work_file,
         save: fn(&AppHandle) = files::save::work,
         open_file: fn(&mut Model, &str) -> Result<Effects, Missing> = Model::open_work_file,
@@ -215,8 +217,6 @@ parts! {
         act_for_host: fn(&mut Model, &str) -> Result<Effects, String> = Model::act_for_host,
         show_all_data: fn(&mut StageContent, &dyn Run, &Scene, &Board) = StageContent::show_all_data,
         panel: Panel = panel::lesson,
-        sequences: fn(&AppHandle) -> Html = dialog::sequences::examples,
-        new_sequence: fn(&AppHandle) -> Html = dialog::sequences::systems,
         beside_sequence: fn(&AppHandle, u64) -> Html = panel::lesson_at,
         gallery: fn(&AppHandle) -> Html = dialog::gallery,
     }
@@ -235,6 +235,7 @@ parts! {
         answers: Panel = panel::answers::answers,
         code: Panel = panel::code::code,
         find: Panel = crate::panel::find::panel::find,
+        open_exercise: fn(&mut Model, &str) -> Result<Effects, Missing> = Model::open_exercise,
         shipped_exercise: fn(&str) -> Option<&'static str> = netsplit_scenarios::exercise::shipped::document,
         weaknesses: fn(&Exercise, &str) -> Html = dialog::share::weaknesses::draw,
         svg: fn(&Subject<'_>, What, &Options) -> String = netsplit_view::picture::svg,
@@ -261,6 +262,7 @@ parts! {
 
     /// Editing a lesson.
     LESSON_EDITOR: LessonEditor = lesson_editor in analysis {
+        edit: fn(&mut Model, LessonEdit) -> Result<Effects, Missing> = Model::edit_lesson,
         draw: fn(&AppHandle, &Model) -> Html = panel::lesson::editor::draw,
     }
 

@@ -61,7 +61,7 @@ pub(super) fn preset(written: &Value, scenario: &Scenario) -> Option<String> {
 /// A lab that does not exist.
 pub(super) fn lab(scenario: &Scenario) -> Option<String> {
     let name = clip(scenario.extension.lab.as_ref()?);
-    let known = LABS.map(|lab| lab.name.to_lowercase()).join(", ");
+    let known = LABS.map(|lab| lab.name.to_ascii_lowercase()).join(", ");
     (!LABS.iter().any(|lab| lab.name.eq_ignore_ascii_case(&name)))
         .then(|| say!("There is no lab “{name}”; the labs are {known}.", name, known))
 }

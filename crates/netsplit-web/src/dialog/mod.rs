@@ -11,7 +11,7 @@ mod modal;
 mod paste;
 pub(crate) mod review;
 mod runs;
-pub(crate) mod sequences;
+mod sequences;
 pub(crate) mod share;
 pub(crate) mod sites;
 mod system;
@@ -61,8 +61,6 @@ pub fn open(app: &AppHandle, ui: &Ui) -> Html {
     let content = match dialog {
         // The gallery need not wait for the other dialogs to load.
         Dialog::Gallery => need(&LESSONS).map(|lessons| (lessons.gallery)(app)),
-        Dialog::NewSequence => need(&LESSONS).map(|lessons| (lessons.new_sequence)(app)),
-        Dialog::Sequences => need(&LESSONS).map(|lessons| (lessons.sequences)(app)),
         _ => need(&DIALOGS).and_then(|dialogs| (dialogs.content)(app, dialog)),
     };
     let content = content.unwrap_or_else(|| awaited(app));
@@ -76,7 +74,9 @@ pub fn open(app: &AppHandle, ui: &Ui) -> Html {
 /// The content of a dialog; `None` while it needs a further part to load, and for those that come with the gallery.
 pub(crate) fn content(app: &AppHandle, dialog: &Dialog) -> Option<Html> {
     Some(match dialog {
-        Dialog::Gallery | Dialog::NewSequence | Dialog::Sequences => return None,
+        Dialog::Gallery => return None,
+        Dialog::NewSequence => sequences::systems(app),
+        Dialog::Sequences => sequences::examples(app),
         Dialog::Compare => {
             needs::all_protocols().map_err(loading::request).ok()?;
             html! { <compare::CompareChoices app={app.clone()} runs={app.read(Model::runs)} /> }

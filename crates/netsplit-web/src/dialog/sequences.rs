@@ -11,7 +11,7 @@ use crate::state::stage_contract::AppHandle;
 use crate::widgets::button::{ButtonStyle, button};
 
 /// Each system, with a button for each usual number of servers, and the drafts in this browser.
-pub(crate) fn systems(app: &AppHandle) -> Html {
+pub(super) fn systems(app: &AppHandle) -> Html {
     let row = |(title, word, sizes): (&'static str, &str, [u16; 4])| {
         let size = |count: u16| {
             let text = empty(word, count);
@@ -39,7 +39,7 @@ pub(crate) fn systems(app: &AppHandle) -> Html {
 }
 
 /// The examples by topic, and the drafts in this browser.
-pub(crate) fn examples(app: &AppHandle) -> Html {
+pub(super) fn examples(app: &AppHandle) -> Html {
     let item = |example: &Example| {
         let onclick = app.sends(Msg::Open(["#sequence=", example.name].concat(), Origin::Inside));
         html! { <li><button type="button" class="entry-link" {onclick}>{ example.captions().next().map(told) }</button></li> }

@@ -293,7 +293,9 @@ impl<'a> Player<'a> {
 
     /// The messages that no line has asked for were lost, which changes no event of the run.
     fn finish(self, lines: Vec<LineResult>, opens: SimTime, end: End) -> Played {
-        let lost = BTreeSet::from_iter(self.past.withheld.iter().map(|sent| sent.id));
+        // Collecting would link a sort.
+        let mut lost = BTreeSet::new();
+        lost.extend(self.past.withheld.iter().map(|sent| sent.id));
         let mut schedule = self.run.fault_schedule()[..end.interventions].to_vec();
         for entry in &mut schedule {
             if let Some(id) = entry.what.message().filter(|id| lost.contains(id)) {

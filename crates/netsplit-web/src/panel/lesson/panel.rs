@@ -10,13 +10,13 @@ use yew::prelude::{
 
 use super::{prose, stored, student};
 use crate::browser::{self, address};
+use crate::parts::WORK;
 use crate::state::model::Model;
 use crate::state::model::teaching::change::{LessonChange, LessonEdit, Spot};
 use crate::state::model::teaching::learning::Learning;
 use crate::state::msg::{Dialog, Frame, Msg};
 use crate::state::panel::Panel;
 use crate::state::stage_contract::AppHandle;
-use crate::widgets::work_file;
 
 /// Where there is room, this many pixels of the earlier text stay in view above a beat.
 const EARLIER_LINES: i32 = 72;
@@ -137,7 +137,7 @@ fn draw(app: &AppHandle, learning: &Learning, heading: &NodeRef, current: &NodeR
             { shown.collect::<Html>() }
             if (step + 1, beat + 1) == (lesson.steps.len(), beats.len()) { { ending(app, learning) } }
             { ways(app, learning) }
-            { work_file::offer(app) }
+            { WORK.get().ok().and_then(|work| (work.file_note)(app)) }
             { all_steps(app, learning) }
         </article>
     }

@@ -59,7 +59,7 @@ impl Model {
     }
 
     /// Opens the file of an exercise as its link.
-    pub(super) fn open_exercise(&mut self, document: &str) -> Result<Effects, Missing> {
+    pub(crate) fn open_exercise(&mut self, document: &str) -> Result<Effects, Missing> {
         match Exercise::from_json(document) {
             Ok(exercise) => self.open(&exercise.fragment().to_string(), Origin::Inside),
             Err(error) => Ok(self.ui.refuse(&error.to_string())),

@@ -21,7 +21,7 @@ use netsplit_words::say;
 use super::ui::LinkedFile;
 use super::{Address, Effects, Model, NoticeTone, Offer, Ui, Versus};
 use crate::browser::language;
-use crate::parts::{CONTROLS, LESSONS, SEQUENCES};
+use crate::parts::{ANALYSIS, CONTROLS, LESSONS, SEQUENCES};
 use crate::state::judging::LiveResults;
 use crate::state::msg::{Dialog, Frame, Msg, Origin, Panel};
 use crate::state::options::{Motion, Options};
@@ -220,7 +220,7 @@ impl Model {
         let fragment = parse_fragment(fragment);
         needs::of_document(text)?;
         if is_exercise(text) {
-            return self.open_exercise(text);
+            return (ANALYSIS.get()?.open_exercise)(self, text);
         }
         fragment.iter().try_for_each(needs::of_second_run)?;
         let opened = fragment.and_then(|fragment| Ok((link::load_text(&fragment, text)?, fragment.unknown)));

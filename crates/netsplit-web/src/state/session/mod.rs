@@ -33,6 +33,7 @@ use netsplit_view::stage::scene::{self, Scene, Sketches};
 pub use branch::{Branch, BranchId, Fork, Place};
 pub use found::{FoundRun, with_protocol_of};
 pub use linking::end_of_micro;
+pub(crate) use naming::name_of_edit;
 pub use naming::side_by_side;
 use netsplit_words::{told, word};
 pub use script::ScriptEdit;

@@ -1,6 +1,6 @@
 //! Names branches and compared runs after what distinguishes them.
 
-use crate::parts::LAB;
+use crate::parts::{CONTROLS, LAB};
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::edit::code;
@@ -75,20 +75,19 @@ fn rule_apart(one: &Extension, other: &Extension) -> Option<String> {
 fn text_apart(param: &Param, one: &Scenario, other: &Scenario) -> Option<String> {
     let [mine, theirs] = [one, other]
         .map(|scenario| code::text(scenario).filter(|_| code::param(scenario) == Some(param.name)));
-    Some(edit_name(&mine?, &theirs?))
+    let (mine, theirs) = mine.zip(theirs)?;
+    let name = CONTROLS.get().ok().and_then(|controls| (controls.name_of_edit)(&mine, &theirs));
+    Some(name.unwrap_or_else(|| say!("edited script").to_owned()))
 }
 
 /// Names an edit after its line if it is small, and otherwise after the functions that it changed.
-fn edit_name(mine: &str, theirs: &str) -> String {
+pub(crate) fn name_of_edit(mine: &str, theirs: &str) -> Option<String> {
     let functions = || {
         let names = code::changed_functions(mine, theirs).join(", ");
         (!names.is_empty()).then(|| say!("edited {names}", names))
     };
     let removed = || code::set_apart(theirs, mine).map(|what| say!("without: {what}", what));
-    code::set_apart(mine, theirs)
-        .or_else(functions)
-        .or_else(removed)
-        .unwrap_or_else(|| say!("edited script").to_owned())
+    code::set_apart(mine, theirs).or_else(functions).or_else(removed)
 }
 
 /// Describes a difference in the fault schedules: the first intervention that only one of them has.

@@ -36,11 +36,15 @@ impl Keys {
         let mut parts = vec![&*lesson.digest, &lesson.summary, &lesson.topic];
         parts.extend(lesson.steps.iter().map(|step| &*step.title));
         parts.extend(questions.iter().map(|(.., key)| &**key));
+        let version = own.map(|_| key_of(&parts));
+        // Collecting would link a sort.
+        let mut by_spot = BTreeMap::new();
+        by_spot.extend(questions.into_iter().map(|(step, block, key)| (Spot { step, block }, key)));
         Self {
             lesson: own.map_or_else(|| lesson.name.clone(), |_| ["own-", &key_of(&[&lesson.title])].concat()),
-            version: own.map(|_| key_of(&parts)),
+            version,
             edition: key_of(&[ours.map_or(&text, |item| item.document())]),
-            questions: questions.into_iter().map(|(step, block, key)| (Spot { step, block }, key)).collect(),
+            questions: by_spot,
         }
     }
 

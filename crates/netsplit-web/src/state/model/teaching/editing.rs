@@ -33,7 +33,7 @@ impl Model {
         self.lesson_draft.as_ref()
     }
 
-    pub(super) fn edit_lesson(&mut self, edit: LessonEdit) -> Result<Effects, Missing> {
+    pub(crate) fn edit_lesson(&mut self, edit: LessonEdit) -> Result<Effects, Missing> {
         // The checks of a lesson follow its links, which may lead to any protocol.
         needs::all_protocols().and(MARKDOWN.get())?;
         self.revision += 1;

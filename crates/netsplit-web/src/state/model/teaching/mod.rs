@@ -60,7 +60,7 @@ use self::learning::Learning;
 use self::returning::Awaited;
 use self::staging::{RunAt, is_same_run};
 use super::{Effects, Model, Ui};
-use crate::parts::WORK;
+use crate::parts::{LESSON_EDITOR, WORK};
 use crate::state::msg::{Msg, Origin, Panel, Selection};
 use crate::state::options::Panels;
 use crate::state::stage_contract::Side;
@@ -268,7 +268,7 @@ impl Model {
             LessonChange::Hint(goal, index) => {
                 self.follow_hint(&goal, index).unwrap_or_else(|error| self.ui.refuse(&error.to_string()))
             }
-            LessonChange::Edit(edit) => self.edit_lesson(edit)?,
+            LessonChange::Edit(edit) => (LESSON_EDITOR.get()?.edit)(self, edit)?,
             LessonChange::Close => {
                 WORK.get().iter().for_each(|part| (part.offer_file)(self));
                 self.replace_lesson(None);

@@ -13,6 +13,7 @@ use netsplit_words::say;
 
 use super::super::{Effects, Model};
 use super::change::LessonEdit;
+use crate::parts::LESSON_EDITOR;
 use crate::state::msg::Origin;
 
 /// Checks that everything is loaded that the lesson of a link needs.
@@ -61,7 +62,7 @@ impl Model {
             Err(error) if self.options.embed || text.len() > own::BYTES => {
                 Ok(self.ui.refuse(&refusal(error)))
             }
-            Err(_) => self.edit_lesson(LessonEdit::Open(text.to_owned())),
+            Err(_) => (LESSON_EDITOR.get()?.edit)(self, LessonEdit::Open(text.to_owned())),
         }
     }
 }
