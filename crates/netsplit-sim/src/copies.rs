@@ -23,6 +23,8 @@ pub struct StoredCopy {
     pub value: Value,
     /// Its timestamp or tag, if those are totally ordered. A copy never replaces one with a higher rank.
     pub rank: Option<i64>,
+    /// Whether it is a log entry that its server has applied and then overwritten.
+    pub is_overwritten: bool,
 }
 
 /// A handler's report that its server has given up a value.

@@ -31,14 +31,19 @@ fn stores() -> Vec<(&'static str, Value)> {
     ]
 }
 
-/// The name of a run's store, and the run.
+/// The name of a run's store, and the run. Each write has a value of its own.
 pub(super) fn run(seed: u64) -> (String, RunRecord) {
+    run_with_values(seed, i64::MAX)
+}
+
+/// The same run, in which the writes take turns among this many values.
+pub(super) fn run_with_values(seed: u64, values: i64) -> (String, RunRecord) {
     let (stores, dice) = (stores(), &mut Dice::new(seed, 0));
     let Some((protocol, params)) = stores.get(seed as usize % (stores.len() + 1)) else {
-        return ("leader-follower".to_owned(), sequence::play(&failovers(dice)).unwrap().record);
+        return ("leader-follower".to_owned(), sequence::play(&failovers(dice, values)).unwrap().record);
     };
     let servers = if *protocol == "pbft" { 4 } else { 3 };
-    let mut script = requests(dice, params["preset"] == "cassandra");
+    let mut script = requests(dice, params["preset"] == "cassandra", values);
     (0..dice.pick(&[1, 2, 3, 4])).for_each(|wall| script.extend(fault(dice, servers, wall)));
     script.sort_by_key(|(at, _)| *at);
     let script =
@@ -53,7 +58,7 @@ pub(super) fn run(seed: u64) -> (String, RunRecord) {
 }
 
 /// Some of them come so close to each other that they overlap.
-fn requests(dice: &mut Dice, has_deletes: bool) -> Vec<(usize, Value)> {
+fn requests(dice: &mut Dice, has_deletes: bool, values: i64) -> Vec<(usize, Value)> {
     let mut at = 400;
     let request = |value: i64| {
         let longest_pause = dice.pick(&[10, 100, 500]);
@@ -66,7 +71,7 @@ fn requests(dice: &mut Dice, has_deletes: bool) -> Vec<(usize, Value)> {
         };
         (at, json!({ "request": { "client": dice.pick(&["c1", "c2", "c3"]), "op": operation } }))
     };
-    (1..=14).map(request).filter(|(at, _)| *at < 3_500).collect()
+    (0..14).map(|number| 1 + number % values).map(request).filter(|(at, _)| *at < 3_500).collect()
 }
 
 fn fault(dice: &mut Dice, servers: usize, wall: u32) -> Vec<(usize, Value)> {
@@ -99,10 +104,10 @@ fn fault(dice: &mut Dice, servers: usize, wall: u32) -> Vec<(usize, Value)> {
 }
 
 /// A reader's taps, which may try anything at any time.
-fn failovers(dice: &mut Dice) -> String {
+fn failovers(dice: &mut Dice, values: i64) -> String {
     let mut text = format!("leader-follower 3\nset sync={}\nthe reader plays\n", dice.pick(&[0, 0, 1]));
     let mut leader = 1;
-    for value in 0..16 {
+    for value in (0..16).map(|number| number % values) {
         let other = 1 + (leader + dice.below(2)) % 3;
         text += &match dice.below(10) {
             0 => format!("S{leader} {}", dice.pick(&["crashes", "loses its disk"])),

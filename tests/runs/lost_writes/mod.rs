@@ -9,6 +9,7 @@ use netsplit_scenarios::assessment::{WriteFate, Writes};
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::sequence;
 use netsplit_seeds::scaled;
+use netsplit_sim::history::{Operation, Value};
 use netsplit_sim::id::Step;
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::run::{Progress, Run, Status as NodeStatus};
@@ -82,6 +83,33 @@ fn the_assessment_agrees_with_the_oracle_and_no_later_step_undoes_a_loss() {
     println!("{count} runs agree; {} lose a write, and in {} a write loses a conflict", total(1), total(2));
     assert!(total(1) >= count / 10 && total(2) >= count / 50);
     assert!(by_store.values().all(|[_, lossy, _]| *lossy > 0));
+}
+
+/// The oracle needs each write to have its own value, so the run with such values stands in for it.
+#[test]
+fn repeated_values_make_up_no_loss_and_hide_none_that_a_reader_would_notice() {
+    let noticed = (0..scaled(2_000)).into_par_iter().filter(|seed| {
+        let [(store, distinct), (_, repeated)] = [i64::MAX, 2].map(|values| {
+            let (store, record) = generated::run_with_values(*seed, values);
+            let mut run = open(&record).unwrap();
+            run.seek(run.until()).unwrap();
+            (store, run)
+        });
+        let [truth, verdict] = [&distinct, &repeated].map(|run| assessed(&**run));
+        assert!(verdict.lost.is_empty() || truth != Verdict::default(), "{store}, seed {seed}: {verdict:?}");
+        let (rows, replicas) = (repeated.history(), repeated.replicas());
+        let is_noticed = |write: &usize| {
+            let Operation { key, value, .. } = rows[*write].operation;
+            let is_last =
+                !rows[write + 1..].iter().any(|row| row.operation.overwrites() && row.operation.key == key);
+            let mut stored = replicas.get(&key).into_iter().flat_map(BTreeMap::values).flatten();
+            is_last && value != Value::Absent && stored.all(|number| Value::Number(*number) != value)
+        };
+        let is_noticed = repeated.facts().shows_replicas() && truth.lost.iter().any(is_noticed);
+        assert!(!is_noticed || verdict != Verdict::default(), "{store}, seed {seed}: {truth:?}");
+        is_noticed
+    });
+    assert!(noticed.count() > 0);
 }
 
 /// A branch keeps what the run has recorded up to there, and must forget the rest.

@@ -34,6 +34,30 @@ fn a_loss_is_reported_and_explained_whatever_follows_it() {
 }
 
 #[test]
+fn an_earlier_write_of_the_same_value_hides_no_loss() {
+    const TWICE: &str = "Al writes A at S1; Al writes B at S1";
+    const FAILOVER: &str = "reaching nobody; S1 crashes; S2 is promoted";
+    for lines in [
+        format!("leader-follower 2; {TWICE}; Al writes A at S1, {FAILOVER}"),
+        format!("leader-follower 2; {TWICE}; Al writes A at S1, {FAILOVER}; S1 restarts; S1 follows S2"),
+        format!("leader-follower 2; Al writes x=A at S1; Al writes y=A at S1, {FAILOVER}"),
+        format!("quorums 3; {TWICE}; S2's clock is 5s behind; Al writes A at S2"),
+        format!("ap 2; {TWICE}; cut S1 | S2; Al writes A at S1; S1 loses its disk"),
+        format!(
+            "raft 3; S1 is elected; {TWICE}; S1 replicates; Al writes A at S1, reaching S2; \
+             S1 loses its disk; S2 loses its disk"
+        ),
+    ] {
+        let run = call("run", &lines);
+        assert!(run.code == 1 && run.out.contains("✗ 1 acknowledged write is lost"), "{lines}: {run:?}");
+        assert!(!call("run", &format!("{lines}; expect A is lost")).out.contains("Not met"), "{lines}");
+        assert!(call("run", &format!("{lines}; expect A is not lost")).out.contains("Not met"), "{lines}");
+    }
+    let kept = format!("leader-follower 2; {TWICE}; Al writes A at S1; S1 crashes; S2 is promoted");
+    assert_eq!(call("run", &format!("{kept}; expect A is not lost; expect B is not lost")).code, 0);
+}
+
+#[test]
 fn a_lost_conflict_is_named_but_fails_nothing() {
     assert_eq!(call("run", CONFLICT).code, 0);
     assert_eq!(call("run", &format!("{CONFLICT}; expect A is lost; expect B is not lost")).code, 0);

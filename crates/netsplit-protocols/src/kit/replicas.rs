@@ -1,5 +1,7 @@
 //! What the replicas of a store hold, and what they give up.
 
+use std::collections::BTreeMap;
+
 use netsplit_sim::context::ServerContext;
 use netsplit_sim::copies::StoredCopy;
 use netsplit_sim::describe::Replicas;
@@ -28,16 +30,27 @@ pub(crate) fn values(numbers: &[i64]) -> impl Iterator<Item = Value> + Clone {
 
 /// The copies of a replica that has these numbers under a key.
 pub(crate) fn copies(key: u32, numbers: &[i64], rank: Option<i64>) -> impl Iterator<Item = StoredCopy> {
-    values(numbers).map(move |value| StoredCopy { key, value, rank })
+    values(numbers).map(move |value| StoredCopy { key, value, rank, is_overwritten: false })
 }
 
-/// The copies in a log: the values of its snapshot, and the writes among its entries.
+/// The copies in a log: the values of its snapshot, and the writes among its entries. `applied` gives the value that
+/// the server has under a key, unless it is down.
 pub(crate) fn copies_in_log(
     snapshot: impl Iterator<Item = (u32, Value)>,
     entries: impl Iterator<Item = Operation>,
+    applied: impl Fn(u32) -> Option<Value>,
 ) -> Vec<StoredCopy> {
     let writes = entries.filter(Operation::overwrites).map(|write| (write.key, write.value));
-    snapshot.chain(writes).map(|(key, value)| StoredCopy { key, value, rank: None }).collect()
+    let copy = |(key, value)| StoredCopy { key, value, rank: None, is_overwritten: false };
+    let mut copies = Vec::from_iter(snapshot.chain(writes).map(copy));
+    // The value of each key whose last write has been applied.
+    let mut settled = BTreeMap::new();
+    for copy in copies.iter_mut().rev() {
+        let last =
+            settled.entry(copy.key).or_insert_with(|| applied(copy.key).filter(|it| *it == copy.value));
+        copy.is_overwritten = last.is_some_and(|last| last != copy.value);
+    }
+    copies
 }
 
 /// Reports that a replica's numbers under a key change from `old` to `new`. Siblings that stay replace nothing.

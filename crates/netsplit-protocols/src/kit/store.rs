@@ -112,7 +112,12 @@ impl Store {
     pub(crate) fn copies(&self, keys: &[u32]) -> Vec<StoredCopy> {
         let copy = |key: &u32| {
             let update = self.get(*key)?;
-            Some(StoredCopy { key: *key, value: update.value(), rank: Some(update.written.0) })
+            Some(StoredCopy {
+                key: *key,
+                value: update.value(),
+                rank: Some(update.written.0),
+                is_overwritten: false,
+            })
         };
         keys.iter().filter_map(copy).collect()
     }

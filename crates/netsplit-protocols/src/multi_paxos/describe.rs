@@ -166,7 +166,12 @@ impl Describe for MultiPaxos {
         let disk = world.disk(server);
         let chosen = (1..=disk.chosen.last_index()).filter_map(|index| disk.chosen.get(index));
         let commands = chosen.chain(disk.accepted.values().map(|proposal| &proposal.command));
-        crate::kit::copies_in_log(std::iter::empty(), commands.flatten().map(|request| request.operation))
+        let applied = |key| Some(world.server(server)?.machine.value(key));
+        crate::kit::copies_in_log(
+            std::iter::empty(),
+            commands.flatten().map(|request| request.operation),
+            applied,
+        )
     }
 
     fn questions(world: &World<Self>, run: &dyn Run, about: Subject) -> Vec<Question> {

@@ -111,7 +111,12 @@ impl Describe for Pbft {
     fn copies(world: &World<Self>, server: NodeId, _keys: &[u32]) -> Vec<StoredCopy> {
         let disk = world.disk(server);
         let requests = disk.log.values().flat_map(Entry::requests);
-        crate::kit::copies_in_log(disk.checkpoint.state.values(), requests.map(|request| request.operation))
+        let applied = |key| Some(world.server(server)?.state.value(key));
+        crate::kit::copies_in_log(
+            disk.checkpoint.state.values(),
+            requests.map(|request| request.operation),
+            applied,
+        )
     }
 
     fn questions(world: &World<Self>, run: &dyn Run, about: Subject) -> Vec<Question> {

@@ -130,7 +130,7 @@ impl Describe for Raft {
     }
 
     fn copies(world: &World<Self>, server: NodeId, _keys: &[u32]) -> Vec<StoredCopy> {
-        world.disk(server).log.copies()
+        world.disk(server).log.copies(|key| Some(world.server(server)?.state_machine.value(key)))
     }
 
     fn questions(world: &World<Self>, run: &dyn Run, about: Subject) -> Vec<Question> {

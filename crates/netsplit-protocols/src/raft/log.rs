@@ -9,6 +9,7 @@ use std::sync::Arc;
 use netsplit_sim::copies::StoredCopy;
 use netsplit_sim::encode::{Digest, Encode, Encoder};
 use netsplit_sim::footprint::Footprint;
+use netsplit_sim::history::Value;
 
 use super::entry::{Entries, Entry};
 use super::members::Members;
@@ -187,12 +188,12 @@ impl Log {
         self.snapshot.as_ref()
     }
 
-    /// The values in its snapshot and in its entries.
-    pub(super) fn copies(&self) -> Vec<StoredCopy> {
+    /// The values in its snapshot and in its entries. `applied` gives those of the state machine.
+    pub(super) fn copies(&self, applied: impl Fn(u32) -> Option<Value>) -> Vec<StoredCopy> {
         let snapshot = self.snapshot.iter().flat_map(|snapshot| snapshot.state.values());
         let entries =
             (self.base().0 + 1..=self.last_index().0).filter_map(|index| self.entry(LogIndex(index)));
-        crate::kit::copies_in_log(snapshot, entries.filter_map(|entry| entry.payload.operation()))
+        crate::kit::copies_in_log(snapshot, entries.filter_map(|entry| entry.payload.operation()), applied)
     }
 
     /// The last index that the snapshot covers.

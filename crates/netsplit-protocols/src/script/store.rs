@@ -66,8 +66,9 @@ pub(super) fn replicas(world: &World<Scripted>) -> Replicas {
 /// What a server has in its store and in its log.
 pub(super) fn copies(world: &World<Scripted>, id: NodeId) -> Vec<StoredCopy> {
     let (config, state) = (world.config(), state_of(world, id));
-    let stored = keys(config).filter_map(|key| Some((key, Value::Number(number(config, &state, key)?))));
-    kit::copies_in_log(stored, logged_writes(config, &state).into_iter().flatten())
+    let value = |key| number(config, &state, key).map(Value::Number);
+    let stored = keys(config).filter_map(|key| Some((key, value(key)?)));
+    kit::copies_in_log(stored, logged_writes(config, &state).into_iter().flatten(), value)
 }
 
 /// Reports the values that a handler has overwritten. One that has also left the log is discarded instead.

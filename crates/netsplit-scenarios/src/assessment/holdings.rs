@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::error::Error;
 
-use netsplit_sim::copies::Precedence;
+use netsplit_sim::copies::{Precedence, StoredCopy};
 use netsplit_sim::describe::Replicas;
 use netsplit_sim::history::{Operation, Value};
 use netsplit_sim::id::{NodeId, Step};
@@ -44,7 +44,10 @@ impl Holdings {
             let here = holding_at(run, server);
             let source = restarted.as_deref().filter(|_| here != Holding::Running).unwrap_or(run);
             for copy in source.state_facts().copies(server, &keys) {
-                if let Some(best) = found.get_mut(&(copy.key, copy.value)) {
+                // An overwritten entry may be that of an earlier write of the same value.
+                if let Some(best) = found.get_mut(&(copy.key, copy.value))
+                    && !(copy.is_overwritten && is_repeated(run, copy))
+                {
                     *best = here.max(*best);
                 }
             }
@@ -56,6 +59,13 @@ impl Holdings {
     pub(super) fn get(&self, write: &Operation) -> Holding {
         self.0.get(&(write.key, write.value)).copied().unwrap_or(Holding::Nowhere)
     }
+}
+
+/// Whether the value of a copy has been written to its key more than once.
+fn is_repeated(run: &dyn Run, copy: StoredCopy) -> bool {
+    let begun = run.history().iter().take_while(|row| row.invoked.step <= run.step());
+    let writes = begun.map(|row| row.operation).filter(Operation::overwrites);
+    writes.filter(|write| (write.key, write.value) == (copy.key, copy.value)).nth(1).is_some()
 }
 
 /// What a copy at this server counts as. With consensus, it is an election that decides about a crashed server's

@@ -43,15 +43,24 @@ impl Player<'_> {
     /// `expect A is lost`.
     pub(in crate::sequence) fn expect_loss(&self, values: &[Written], is_true: bool) -> Attempt {
         let is_meant = |write: &Operation| values.iter().any(|value| value.is_of(write));
+        let write = |row: Row| self.run.history()[row].operation;
+        let fates = fates(&*self.run, &|row| is_meant(&row.operation));
+        // Of several writes of one value, the loss of any acknowledged one counts, as it does in the verdict.
+        let has_lost_twin = |row: Row| {
+            fates.iter().any(|(other, fate)| {
+                fate.is_gone()
+                    && write(*other).value == write(row).value
+                    && returned(&self.run.history()[*other]).is_some()
+            })
+        };
+        let survivor = fates.iter().find(|(row, fate)| !fate.is_gone() && !has_lost_twin(*row));
         let mut holders = Nodes::new();
         for server in self.servers() {
-            holders.extend(self.contents(server)?.iter().any(is_meant).then_some(server));
+            let has_it = self.contents(server)?.iter().any(is_meant);
+            holders.extend((has_it && survivor.is_some()).then_some(server));
         }
         let holders = self.list(&holders);
-        let fates = fates(&*self.run, &|row| is_meant(&row.operation));
-        let survivor = fates.iter().find(|(_, fate)| !fate.is_gone());
-        let write = |row: Row| self.run.history()[row].operation;
-        let found = match survivor.or(fates.last()).map(|(_, fate)| *fate) {
+        let found = match survivor.or(fates.iter().rfind(|(_, fate)| fate.is_gone())).map(|(_, fate)| *fate) {
             Some(WriteFate::Overwritten(by)) if write(by).is_delete() => {
                 say!("It is deleted, and not lost.").to_owned()
             }
