@@ -124,9 +124,9 @@ fn badges(picture: &NodePicture, facts: &NodeFacts, sizes: &Sizes) -> Content {
     Content::List((1..).zip(captions(picture, facts, sizes)).map(line).collect())
 }
 
-/// The letter of a role on the stage, where a capital is a value.
+/// The letter of a role on the stage, where a capital is a value. A small L would be read as 1.
 pub const fn role_sign(letter: char) -> char {
-    letter.to_ascii_lowercase()
+    if letter == 'L' { letter } else { letter.to_ascii_lowercase() }
 }
 
 fn letter(letter: char, size: f64, transform: String) -> Box<Element> {

@@ -13,7 +13,7 @@ pub(crate) fn offer(app: &AppHandle) -> Option<Html> {
         let (words, onclick) = action(app);
         html! {
             <p class="soft work-file">
-                { eviction_note() }{ " " }<button type="button" class="button framed" {onclick}>{ words }</button>
+                { eviction_note() }{ " " }<button type="button" class="do" {onclick}>{ words }</button>
             </p>
         }
     })

@@ -126,6 +126,18 @@ fn a_lesson_with_saved_work_shows_that_it_is_loading_and_a_new_one_does_not_wait
 }
 
 #[test]
+fn after_a_reload_the_goals_wait_for_the_saved_work() {
+    let mut tab = Tab::open("#lesson=cap/4");
+    for (lesson, waits) in [("cap", true), ("clocks", false)] {
+        tab.page = opened(&format!("#lesson={lesson}/2"), "", true);
+        tab.page.expect_work(&tab.browser);
+        assert_eq!((learning(&tab.page).has_unread_work(), learning(&tab.page).is_loading()), (waits, false));
+        tab.press(Next);
+        assert!(!learning(&tab.page).has_unread_work());
+    }
+}
+
+#[test]
 fn a_reload_while_a_beat_plays_shows_where_it_leads() {
     let mut page = opened("#lesson=cap/2", "", false);
     page.update(Msg::Lesson(Next));

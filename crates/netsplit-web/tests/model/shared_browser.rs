@@ -50,6 +50,23 @@ fn two_students_at_one_browser_both_keep_their_work() {
 }
 
 #[test]
+fn the_stage_shows_no_solution_before_the_lesson_knows_its_student() {
+    let link = link_to(&asking(&["Why?"]));
+    let browser = Browser::default();
+    let mut adas = browser.open(&link);
+    cause_an_election(&mut adas);
+    browser.send(&mut adas, Msg::Lesson(LessonChange::Sign("Ada".to_owned())));
+    let stage = |tab: &Model| (learning(tab).step(), tab.session().record().script.len());
+
+    let mut tab = browser.open(&link);
+    assert!(tab.asks_for_student());
+    assert_eq!(stage(&tab), stage(&Browser::default().open(&link)));
+    assert_ne!(stage(&tab), stage(&adas));
+    go_on_as(&browser, &mut tab, "Ada");
+    assert_eq!(stage(&tab), stage(&adas));
+}
+
+#[test]
 fn unsigned_work_opens_at_once_and_stays_when_someone_else_begins() {
     let (browser, link) = (Browser::default(), link_to(&asking(&["Why?"])));
     let mut tab = browser.open(&link);

@@ -87,7 +87,11 @@ fn reveal(app: &AppHandle, learning: &Learning, spot: Spot, said: Option<Predict
     let ready = said.is_some();
     let onclick = if ready { app.sends(Msg::Lesson(LessonChange::Reveal(spot))) } else { Callback::noop() };
     let disabled = (!ready).then_some("true");
-    let hint = if ready { "" } else { say!("Choose an answer first.") };
+    let hint = match said {
+        Some(_) => "",
+        None if learning.has_unread_work() => say!("Loading your saved work…"),
+        None => say!("Choose an answer first."),
+    };
     html! {
         <p>
             <button type="button" class="button primary" aria-disabled={disabled} {onclick}>{ words }</button>
@@ -119,6 +123,7 @@ pub(super) fn goal(app: &AppHandle, learning: &Learning, goal: &Goal) -> Html {
     let number = learning.lesson().goals().position(|(_, other)| other.name == goal.name);
     let state = number.and_then(|number| learning.goals().states().get(number)).cloned().unwrap_or_default();
     let met = state.met.is_some();
+    let is_open = !met && !learning.has_unread_work();
     let hint = ["lesson-hint-", &goal.name].concat();
     html! {
         <section class={classes!("goal", met.then_some("met"))} data-goal={goal.name.clone()}>
@@ -127,8 +132,12 @@ pub(super) fn goal(app: &AppHandle, learning: &Learning, goal: &Goal) -> Html {
                 { prose::spans(app, learning, &goal.say) }
             </p>
             if learning.shows_its_run() { { settings(app, learning.lesson().may(goal)) } }
-            { how_far(app, &state) }
-            if let Some(number) = number.filter(|_| !met && learning.shows_its_run()) {
+            if met || is_open {
+                { how_far(app, &state) }
+            } else {
+                <p class="goal-state" role="status">{ say!("Loading your saved work…") }</p>
+            }
+            if let Some(number) = number.filter(|_| is_open && learning.shows_its_run()) {
                 { way_on(app, goal, &need(&GOALS).map(|goals| (goals.missing)(learning.goals(), number)).unwrap_or_default()) }
             }
 

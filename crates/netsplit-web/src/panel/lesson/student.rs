@@ -57,8 +57,11 @@ pub(super) fn doubt(app: &AppHandle, learning: &Learning) -> Option<Html> {
 fn go_on_as(app: &AppHandle, SavedStudent { id, name }: &SavedStudent) -> Html {
     let words = if name.is_empty() {
         say!("Go on with the unsigned work").to_owned()
-    } else {
+    } else if id.is_empty() || id.eq_ignore_ascii_case(name) {
         say!("Go on as {name}", name)
+    } else {
+        // Two students may have signed with one name.
+        say!("Go on as {name}", name = format!("{name} ({id})"))
     };
     let onclick = app.sends(Msg::Lesson(LessonChange::Student(id.clone())));
     html! { <button type="button" class="button framed" {onclick}>{ words }</button> }

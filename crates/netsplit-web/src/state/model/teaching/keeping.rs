@@ -135,7 +135,7 @@ impl Model {
         if is_stored {
             learning.work.confirm();
         }
-        learning.stored_edits = Some(learning.work.edits());
+        (learning.stored_edits, learning.has_unread_work) = (Some(learning.work.edits()), false);
         let is_finished = is_edited && learning.next().is_none();
         let is_marked =
             !is_finished || course_progress::finish(storage, Kind::Lesson, &learning.lesson().name);

@@ -40,6 +40,8 @@ pub struct Learning {
     pub(super) noted_run: Option<Rc<RunRecord>>,
     /// What is still to be taken from the saved work.
     pub(super) awaited: Option<Awaited>,
+    /// Whether the browser has work on the lesson that has not been read yet.
+    pub(super) has_unread_work: bool,
     /// Set when work has come from elsewhere, until the stage has followed: the place that it has.
     pub(super) arrived: Option<Bookmark>,
     /// The user's predictions, answers and proofs.
@@ -74,6 +76,7 @@ impl Learning {
             staged: None,
             noted_run: None,
             awaited: None,
+            has_unread_work: false,
             arrived: None,
             work: WorkingCopy::default(),
             stored_edits: None,

@@ -14,14 +14,17 @@ pub(super) enum Awaited {
     Beat,
     /// The place, if there is any saved work.
     Place,
-    /// The place, which the browser is known to have.
-    SavedPlace,
 }
 
 impl Learning {
     /// Whether the lesson waits for the place where the student has stopped, instead of showing its first step.
     pub fn is_loading(&self) -> bool {
-        self.awaited == Some(Awaited::SavedPlace)
+        self.awaited == Some(Awaited::Place) && self.has_unread_work
+    }
+
+    /// Whether a task that seems open may have been done during an earlier visit.
+    pub fn has_unread_work(&self) -> bool {
+        self.has_unread_work
     }
 }
 
@@ -38,17 +41,21 @@ impl Model {
     pub fn expect_work(&mut self, storage: &dyn Storage) {
         let is_in_browser = self.keeps_in_browser();
         if let Some(learning) = &mut self.lesson
-            && learning.awaited == Some(Awaited::Place)
+            && !learning.has_unread_work
             && is_in_browser
             && learning.has_work_in(storage)
         {
-            learning.awaited = Some(Awaited::SavedPlace);
+            learning.has_unread_work = true;
             self.revision += 1;
         }
     }
 
     /// Called when the saved work has been looked for. Returns `None` if the page stays as it is.
     pub(super) fn follow_work(&mut self) -> Option<Effects> {
+        // The stage and the address would give another student's solution away.
+        if self.asks_for_student() {
+            return None;
+        }
         let learning = self.lesson.as_mut()?;
         let awaited = learning.awaited.take();
         let saved = learning.arrived.take()?;
