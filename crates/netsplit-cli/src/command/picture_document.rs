@@ -6,6 +6,7 @@ use std::path::Path;
 use anyhow::{Context, Error, Result, anyhow, bail, ensure};
 use netsplit_scenarios::document::limits;
 use netsplit_scenarios::input::text;
+use netsplit_scenarios::lesson::own::is_lesson;
 use netsplit_scenarios::sequence::{Mistake, has_task, is_task, link};
 use rayon::prelude::{IndexedParallelIterator, IntoParallelRefMutIterator, ParallelIterator};
 
@@ -74,6 +75,11 @@ fn ensure_no_source(target: &Path, input: &str) -> Result<()> {
     ensure!(
         earlier == input || !fences::find(target, &text::clean(&earlier)).has_any(),
         "{} has figures, which would be lost; name the source first, and its copy after --out",
+        target.display()
+    );
+    ensure!(
+        is_lesson(input) || !is_lesson(&earlier),
+        "{} begins with +++ like a lesson, so it is no copy of this document; remove it, or choose another --out",
         target.display()
     );
     Ok(())

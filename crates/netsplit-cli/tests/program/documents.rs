@@ -67,6 +67,14 @@ fn each_fence_becomes_a_picture_with_its_text_and_its_link() {
 }
 
 #[test]
+fn the_alternative_text_keeps_a_hash_that_begins_no_comment() {
+    let folder = folder("hash", b"```netsplit\nap 2\n\"In C# here\"\nAl writes C# at S1 # secret\n```\n");
+    assert_eq!(built(&folder, "out.md", &[]).code, 0);
+    let copy = text(&folder, "out.md");
+    assert!(copy.contains("here: ap 2; Al writes C") && copy.contains("# at S1]"), "{copy}");
+}
+
+#[test]
 fn the_picture_of_a_small_figure_carries_it_unless_another_is_asked_for() {
     let folder = folder("small", b"```netsplit\nap 2\nS1 writes A\n\"Try it.\"\noffer wall\n```\n");
     for (options, is_packed, is_moving) in

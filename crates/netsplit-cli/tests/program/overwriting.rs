@@ -147,6 +147,8 @@ fn swapped_arguments_replace_no_source() {
     is_refused(&folder, "picture out.md --out one.md", "one.md has figures");
     is_refused(&folder, "picture two.md --out one.md", "one.md has figures");
     is_refused(&folder, "picture a.svg --out a.netsplit", "a.netsplit is no SVG");
+    fs::write(folder.join("lesson.md"), "+++\ntitle = \"Mine\"\n+++\n").unwrap();
+    is_refused(&folder, "picture one.md --out lesson.md", "like a lesson");
     // A build may copy the whole folder first.
     succeeds(&folder, "cp one.md copy.md && netsplit picture one.md --out copy.md");
 }

@@ -13,9 +13,8 @@ impl Draft {
         let is_remark = |line: &str| line.starts_with(['"', '“']) && !self.is_question() && offers.is_none();
         let says_something = |line: &&str| !line.is_empty() && !is_remark(line) && !line.starts_with("show ");
         let end = offers.or(self.code_line()).map_or(usize::MAX, |line| line - 1);
-        let lines =
-            self.text().lines().take(end).map(|line| line.split('#').next().unwrap_or_default().trim());
-        let lines = Vec::from_iter(lines.filter(says_something)).join("; ");
+        let text = self.text_without_comments();
+        let lines = Vec::from_iter(text.lines().take(end).map(str::trim).filter(says_something)).join("; ");
         let all = self
             .title()
             .filter(|_| !self.is_question())
