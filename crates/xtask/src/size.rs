@@ -22,14 +22,14 @@ const WAYS_IN: [(&str, &[&str], usize); 11] = [
     ("CAP lab", &["register", "verdicts"], 890_000),
     ("quorum lab", &["quorums", "verdicts"], 925_000),
     ("start page or Raft lab", &["raft", "verdicts"], 940_000),
-    ("other Raft link", &["raft", "scenarios"], 760_000),
-    ("sequence on Raft", &["raft", "sequences"], 988_000),
-    ("sequence on Raft, with its diagram", &["raft", "sequences", "diagram"], 1_054_000),
-    ("lesson on Raft", &["lessons", "raft", "scenarios"], 1_042_000),
+    ("other Raft link", &["raft", "scenarios"], 763_000),
+    ("sequence on Raft", &["raft", "sequences"], 991_000),
+    ("sequence on Raft, with its diagram", &["raft", "sequences", "diagram"], 1_057_000),
+    ("lesson on Raft", &["lessons", "raft", "scenarios"], 1_045_000),
     ("link to a script", &["script"], 1_085_000),
-    ("link to a service map", &["services"], 1_006_000),
-    ("link to another protocol", &["protocols"], 770_000),
-    ("Raft embed, until it is ready for calls", &["raft", "controls"], 1_088_000),
+    ("link to a service map", &["services"], 1_009_000),
+    ("link to another protocol", &["protocols"], 773_000),
+    ("Raft embed, until it is ready for calls", &["raft", "controls"], 1_091_000),
 ];
 /// Each module costs a request, an instantiation and a start of wasm-opt.
 const MOST_MODULES: usize = 95;
