@@ -18,17 +18,8 @@ impl CommandLine {
     /// The program that the native tests use. Cargo enables the features of their dependencies only if a test is
     /// selected, so this selects a small one. Otherwise every crate would be compiled a second time.
     pub(crate) fn as_tested(workspace: &Workspace) -> Result<Self> {
-        Self::build(workspace, "--test kernel", "debug")
-    }
-
-    /// The program that is the fastest to build in a fresh clone.
-    pub(crate) fn for_preview(workspace: &Workspace) -> Result<Self> {
-        Self::build(workspace, "--profile preview", "preview")
-    }
-
-    fn build(workspace: &Workspace, options: &str, folder: &str) -> Result<Self> {
-        shell::run(&mut shell::cargo(workspace, &format!("build --bin netsplit {options}"))?)?;
-        Ok(Self { program: workspace.cargo_target().join(folder).join(format!("netsplit{EXE_SUFFIX}")) })
+        shell::run(&mut shell::cargo(workspace, "build --bin netsplit --test kernel")?)?;
+        Ok(Self { program: workspace.cargo_target().join(format!("debug/netsplit{EXE_SUFFIX}")) })
     }
 
     /// Writes a copy of a document with pictures in the place of its fences.

@@ -51,11 +51,11 @@ pub(crate) fn build_into(workspace: &Workspace, folder: &Path, build: Build) -> 
     finish::page(workspace, &staging, build)?;
     if build == Build::Release {
         manual::write(workspace, &staging)?;
-    }
-    if build.has_essay() {
         println!(
             "\nThe page is built. The figures of the essay need the command line, which is compiled now."
         );
+    }
+    if build.has_essay() {
         essay::write(workspace, &staging, build)?;
     }
     files::clear(folder)?;

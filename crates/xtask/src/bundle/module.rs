@@ -40,7 +40,7 @@ impl Build {
         matches!(self, Self::Release | Self::ReleaseInOnePiece)
     }
 
-    /// The builds for development leave it out, since it needs the command line too.
+    /// Trunk's builds, and those for development, leave it out.
     pub(crate) fn has_essay(self) -> bool {
         matches!(self, Self::Preview | Self::Release)
     }

@@ -36,27 +36,36 @@ pub(crate) fn address(chapter: &str) -> String {
     if chapter == "index" { FOLDER.to_owned() } else { format!("{FOLDER}{chapter}.html") }
 }
 
-/// Builds the essay into the folder of a page.
+/// Builds the essay into the folder of a page. A preview keeps the fences, which play too, so that it need not wait for
+/// the command line.
 pub(crate) fn write(workspace: &Workspace, page: &Path, build: Build) -> Result<()> {
     ensure!(
         page.join("embed.js").is_file(),
         "the essay needs a page beside it: `cargo xtask build --release` builds both"
     );
-    let netsplit = match build {
-        Build::Preview => CommandLine::for_preview(workspace)?,
-        _ => CommandLine::as_tested(workspace)?,
-    };
+    let netsplit = build.is_release().then(|| CommandLine::as_tested(workspace)).transpose()?;
     let (sources, folder) = (workspace.path(FOLDER), page.join(FOLDER));
     files::clear(&folder)?;
+    fs::create_dir_all(&folder).with_context(|| format!("could not create {}", folder.display()))?;
     let template = files::read(&sources.join(TEMPLATE))?;
     let read_picture = |file: &str| files::read(&folder.join(file));
     for name in CHAPTERS.map(|chapter| format!("{chapter}.md")) {
-        let illustrated = folder.join(&name);
-        netsplit.picture(&sources.join(&name), &illustrated, OPTIONS)?;
-        let html = chapter::page(&template, &files::read(&illustrated)?, read_picture)
+        let (source, copy) = (sources.join(&name), folder.join(&name));
+        let markdown = match &netsplit {
+            Some(netsplit) => illustrated(netsplit, &source, &copy)?,
+            None => files::read(&source)?,
+        };
+        let html = chapter::page(&template, &markdown, read_picture)
             .with_context(|| format!("could not make a page of {FOLDER}{name}"))?;
-        files::write(&illustrated.with_extension("html"), &html)?;
-        fs::remove_file(&illustrated).with_context(|| format!("could not remove the copy of {name}"))?;
+        files::write(&copy.with_extension("html"), &html)?;
     }
     files::copy(&sources.join(STYLE), &folder.join(STYLE))
+}
+
+/// Returns a chapter with pictures in the place of its fences, and leaves only those pictures beside `copy`.
+fn illustrated(netsplit: &CommandLine, source: &Path, copy: &Path) -> Result<String> {
+    netsplit.picture(source, copy, OPTIONS)?;
+    let markdown = files::read(copy)?;
+    fs::remove_file(copy).with_context(|| format!("could not remove {}", copy.display()))?;
+    Ok(markdown)
 }
