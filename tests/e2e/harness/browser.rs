@@ -62,8 +62,8 @@ pub(super) struct Session {
 }
 
 impl Session {
-    /// Starts a browser with these preferences.
-    pub(super) async fn start(preferences: Value) -> Self {
+    /// Starts a browser. Chromium gets these options, whose `args` are added to the usual ones.
+    pub(super) async fn start(options: Value) -> Self {
         // A client talks to its driver in a task, which must outlive the runtime of the test that starts it.
         static RUNTIME: LazyLock<Handle> = LazyLock::new(|| {
             let runtime = Builder::new_current_thread().enable_all().build().expect("a runtime starts");
@@ -76,7 +76,7 @@ impl Session {
         let launch = if Browser::chosen() == Browser::WebKit { launch_on_free_port } else { launch };
         let (process, port) = launch(Path::new(&path));
         let driver = Driver { process, port };
-        let client = RUNTIME.spawn(connect(port, preferences)).await;
+        let client = RUNTIME.spawn(connect(port, options)).await;
         Self { client: client.unwrap_or_else(|panic| resume_unwind(panic.into_panic())), _driver: driver }
     }
 
@@ -99,12 +99,12 @@ struct Driver {
 }
 
 /// Asks the driver on this port to start its browser.
-async fn connect(port: u16, preferences: Value) -> Client {
+async fn connect(port: u16, options: Value) -> Client {
     let address = format!("http://127.0.0.1:{port}");
     let mut attempt = 1;
     loop {
         let mut builder = ClientBuilder::new(HttpConnector::new());
-        match builder.capabilities(capabilities(preferences.clone())).connect(&address).await {
+        match builder.capabilities(capabilities(options.clone())).connect(&address).await {
             Ok(client) => return client,
             Err(error) if attempt == ATTEMPTS => panic!("the browser did not start: {error}"),
             Err(_) => tokio::time::sleep(PAUSE).await,
@@ -201,9 +201,9 @@ fn port_in(line: &str) -> Option<u16> {
     port.1.trim_end_matches('.').parse().ok()
 }
 
-fn capabilities(preferences: Value) -> Capabilities {
+fn capabilities(options: Value) -> Capabilities {
     let mut wanted = match Browser::chosen() {
-        Browser::Chromium => of_chromium(preferences),
+        Browser::Chromium => of_chromium(options),
         Browser::Firefox => of_firefox(),
         // The driver starts its own MiniBrowser.
         Browser::WebKit => json!({}),
@@ -228,7 +228,7 @@ fn of_firefox() -> Value {
     })
 }
 
-fn of_chromium(preferences: Value) -> Value {
+fn of_chromium(mut options: Value) -> Value {
     let args = [
         "--headless=new",
         "--no-sandbox",
@@ -251,8 +251,10 @@ fn of_chromium(preferences: Value) -> Value {
         "--hide-scrollbars",
         "--force-device-scale-factor=1",
     ];
+    let own = options["args"].as_array().into_iter().flatten().cloned();
+    options["args"] = args.map(Value::from).into_iter().chain(own).collect();
     json!({
-        "goog:chromeOptions": { "args": args, "prefs": preferences },
+        "goog:chromeOptions": options,
         "goog:loggingPrefs": { "browser": "ALL" },
     })
 }

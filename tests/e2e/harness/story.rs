@@ -113,7 +113,16 @@ impl Story {
 
     /// A fresh profile with settings that a user could choose, given as Chromium preferences.
     pub(crate) async fn fresh_with(&self, settings: Value) -> Page {
-        let page = self.add(Session::start(settings).await, false).await;
+        self.started_with(json!({ "prefs": settings })).await
+    }
+
+    /// A fresh profile in a Chromium with this user agent. DevTools could not override that of a cross-site frame.
+    pub(crate) async fn fresh_as(&self, user_agent: &str) -> Page {
+        self.started_with(json!({ "args": [format!("--user-agent={user_agent}")] })).await
+    }
+
+    async fn started_with(&self, options: Value) -> Page {
+        let page = self.add(Session::start(options).await, false).await;
         page.never_reuse();
         page
     }

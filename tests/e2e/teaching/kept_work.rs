@@ -41,8 +41,7 @@ async fn until_stored(page: &Page, text: &str) {
 #[tokio::test]
 async fn two_students_keep_their_work_in_an_embedded_lesson_whose_frame_loses_its_storage() {
     tell("kept-by-the-site", async |story| {
-        let (page, course) = (story.cold().await, course("localhost"));
-        page.dev_tools("Emulation.setUserAgentOverride", json!({ "userAgent": SAFARI })).await;
+        let (page, course) = (story.fresh_as(SAFARI).await, course("localhost"));
         let return_with_empty_frame = async |last_text| {
             page.script("localStorage.clear(); sessionStorage.clear();").await;
             page.leave().await;
@@ -80,8 +79,7 @@ async fn in_safari_a_bare_frame_of_another_site_sends_its_student_to_a_tab() {
     tell("kept-in-a-tab", async |story| {
         let frame =
             format!("<iframe src='{}?embed=1&lock=seed{}' width=900 height=560></iframe>", address(), link());
-        let page = story.cold().await;
-        page.dev_tools("Emulation.setUserAgentOverride", json!({ "userAgent": SAFARI })).await;
+        let page = story.fresh_as(SAFARI).await;
         page.visit(&Host::new().with_page("/", frame).open("localhost")).await;
         page.enter("document.querySelector('iframe')").await;
         let tab = page.until("a tab is offered", "button(/^Open it in a new tab$/)?.href").await;

@@ -59,6 +59,8 @@ async fn a_lesson_opens_with_few_controls_and_a_goal_has_its_settings() {
             page.type_text("2").await;
             page.keys(&["Enter"]).await;
         }
+        page.until("the goal offers to go on", "named('.goal button', /^Continue$/)").await;
+        page.click("named('.goal button', /^Continue$/)").await;
         page.until("the goal is met", "all('.goal.met')[0]").await;
     })
     .await;

@@ -59,7 +59,7 @@ pub(super) fn draw(
         is_embedded,
         is_checking,
     };
-    Some(html! { <><Scoring {key} ..props />{ work_file::offer(app) }</> })
+    Some(html! { <><Scoring {key} ..props />if let Some(note) = work_file::offer(app) { { note } }</> })
 }
 
 #[component]

@@ -127,17 +127,18 @@ fn draw(app: &AppHandle, learning: &Learning, heading: &NodeRef, current: &NodeR
             </div>
         }
     });
+    // Notes come and go while the student types. An `if` keeps their place, so that no field is made anew.
     html! {
         <article class="lesson">
             <p class="soft lesson-where">{ where_one_is(learning) }</p>
             <h3 ref={heading} tabindex="-1">{ &part.title }</h3>
-            { warning(app) }
-            { student::doubt(app, learning) }
+            if let Some(warning) = warning(app) { { warning } }
+            if let Some(doubt) = student::doubt(app, learning) { { doubt } }
             if !learning.shows_its_run() { { elsewhere(app, beat) } }
             { shown.collect::<Html>() }
             if (step + 1, beat + 1) == (lesson.steps.len(), beats.len()) { { ending(app, learning) } }
             { ways(app, learning) }
-            { WORK.get().ok().and_then(|work| (work.file_note)(app)) }
+            if let Some(note) = WORK.get().ok().and_then(|work| (work.file_note)(app)) { { note } }
             { all_steps(app, learning) }
         </article>
     }
