@@ -71,7 +71,7 @@ fn the_alternative_text_keeps_a_hash_that_begins_no_comment() {
     let folder = folder("hash", b"```netsplit\nap 2\n\"In C# here\"\nAl writes C# at S1 # secret\n```\n");
     assert_eq!(built(&folder, "out.md", &[]).code, 0);
     let copy = text(&folder, "out.md");
-    assert!(copy.contains("here: ap 2; Al writes C") && copy.contains("# at S1]"), "{copy}");
+    assert!(copy.contains("[In C&#35; here: ap 2; Al writes C&#35; at S1]"), "{copy}");
 }
 
 #[test]
