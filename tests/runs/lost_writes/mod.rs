@@ -9,6 +9,7 @@ use netsplit_scenarios::assessment::{WriteFate, Writes};
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::sequence;
 use netsplit_seeds::scaled;
+use netsplit_sim::copies::Precedence;
 use netsplit_sim::history::{Operation, Value};
 use netsplit_sim::id::Step;
 use netsplit_sim::intervention::{CrashKind, Intervention};
@@ -105,7 +106,10 @@ fn repeated_values_make_up_no_loss_and_hide_none_that_a_reader_would_notice() {
             let mut stored = replicas.get(&key).into_iter().flat_map(BTreeMap::values).flatten();
             is_last && value != Value::Absent && stored.all(|number| Value::Number(*number) != value)
         };
-        let is_noticed = repeated.facts().shows_replicas() && truth.lost.iter().any(is_noticed);
+        // Where timestamps decide, an earlier write of the winning value that has timed out may have come last.
+        let is_noticed = repeated.facts().precedence() == Some(Precedence::Leader)
+            && repeated.facts().shows_replicas()
+            && truth.lost.iter().any(is_noticed);
         assert!(!is_noticed || verdict != Verdict::default(), "{store}, seed {seed}: {truth:?}");
         is_noticed
     });

@@ -58,6 +58,13 @@ fn an_earlier_write_of_the_same_value_hides_no_loss() {
 }
 
 #[test]
+fn a_client_that_chooses_one_of_two_siblings_loses_no_write() {
+    let chosen = "ap 2; set reconcile=siblings; Al writes A at S1; Bo writes B at S2; Bo reads at S2; \
+                  Bo writes A at S2; expect B is not lost";
+    assert_eq!(call("run", chosen).code, 0);
+}
+
+#[test]
 fn a_lost_conflict_is_named_but_fails_nothing() {
     assert_eq!(call("run", CONFLICT).code, 0);
     assert_eq!(call("run", &format!("{CONFLICT}; expect A is lost; expect B is not lost")).code, 0);

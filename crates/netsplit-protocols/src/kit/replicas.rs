@@ -53,10 +53,13 @@ pub(crate) fn copies_in_log(
     copies
 }
 
-/// Reports that a replica's numbers under a key change from `old` to `new`. Siblings that stay replace nothing.
+/// Reports that a replica's numbers under a key change from `old` to `new`. Siblings that stay replace nothing,
+/// unless no value is new: then one of them has been written again.
 pub(crate) fn report_change<P: Protocol>(key: u32, [old, new]: [&[i64]; 2], ctx: &mut ServerContext<'_, P>) {
     let only_in = |own, other| values(own).filter(move |value| values(other).all(|it| it != *value));
+    let has_news = only_in(new, old).next().is_some();
+    let come = values(new).filter(|value| !has_news || values(old).all(|it| it != *value));
     for gone in only_in(old, new) {
-        only_in(new, old).for_each(|come| ctx.give_up(key, gone, Some(come)));
+        come.clone().for_each(|come| ctx.give_up(key, gone, Some(come)));
     }
 }
