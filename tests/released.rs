@@ -25,6 +25,10 @@ const DIFFERING: &[(&str, RangeInclusive<usize>)] =
 /// or a lost write.
 const JUDGING_HISTORIES: [&str; 2] = ["5fd0d547", "6be88e08"];
 
+/// The parameters that are newer than some released links, as lines of a scenario file. Loading fills in their
+/// defaults, which must be the behaviour from before the parameter existed.
+const ADDED_DEFAULTS: [&str; 1] = [r#""failure_detector": true,"#];
+
 /// A link, its digest, and whether the command line's exit code was 1.
 struct Kept {
     commit: String,
@@ -99,7 +103,9 @@ fn every_released_link_opens_the_same_run_unless_it_is_listed_and_warns() {
 fn every_released_link_loads_the_same_document() {
     let stored = BTreeSet::from_iter(include_str!("stored/documents.txt").lines());
     let line = |kept: &Kept| {
-        let checksum = crc32fast::hash(loaded(kept).record.to_json().as_bytes());
+        let file = loaded(kept).record.to_json();
+        let released = file.split_inclusive('\n').filter(|line| !ADDED_DEFAULTS.contains(&line.trim()));
+        let checksum = crc32fast::hash(String::from_iter(released).as_bytes());
         format!("{}:{} {checksum:08x}", kept.commit, kept.line)
     };
     let changed = Vec::from_iter(kept().iter().map(line).filter(|line| !stored.contains(line.as_str())));
