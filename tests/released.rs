@@ -113,6 +113,12 @@ fn every_released_link_loads_the_same_document() {
 }
 
 #[test]
+fn each_release_has_samples_of_its_own() {
+    let files = BTreeSet::from_iter(kept().into_iter().map(|kept| kept.commit));
+    assert_eq!(netsplit_seeds::SAMPLE as usize, files.len(), "in crates/netsplit-seeds/src/lib.rs");
+}
+
+#[test]
 fn a_released_link_keeps_its_fingerprint_and_its_second_run() {
     let (mut fingerprints, mut pairs) = (0, 0);
     for kept in kept().iter().filter(|kept| kept.commit.ends_with("-fields")) {

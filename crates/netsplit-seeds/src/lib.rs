@@ -4,12 +4,15 @@
 //! of 1,000, and all other loops scale in proportion: 100 by default, 1000 in the long tier, 100000 for an
 //! overnight search.
 //!
-//! Below the full count, some tests try only a sample of their cases. `NETSPLIT_SAMPLE` is a number that chooses the
-//! sample, 0 by default. `cargo xtask test` sets it to a hash of the source tree, so that no case is always skipped.
+//! Below the full count, some tests try only a sample of their cases. The sample changes with each release, so that no
+//! case is always skipped, and not with an edit, which could hide a failure. `NETSPLIT_SAMPLE` chooses another one.
 #![warn(missing_docs)]
 
 const FULL: u64 = 1_000;
 const DEFAULT: u64 = 100;
+
+/// The number of the default sample. It is that of the files in `tests/released/`, to which each release adds.
+pub const SAMPLE: u32 = 12;
 
 /// The number of seeds for a loop with this full count; at least one.
 pub fn scaled(full: u64) -> u64 {
@@ -34,15 +37,14 @@ pub fn cases(count: u32) -> u32 {
 /// Every case with every variant if loops run in full. Otherwise the variants take turns, so that each case and each
 /// variant is still tried at least once. For checks that are too slow for all combinations.
 pub fn combinations<C: Clone, V: Clone>(cases: impl IntoIterator<Item = C>, variants: &[V]) -> Vec<(C, V)> {
-    // The cases are often a sample themselves. With the same number, each would always get the same variant.
-    combine(&Vec::from_iter(cases), variants, sample().map(|number| number >> 16))
+    combine(&Vec::from_iter(cases), variants, inner_sample())
 }
 
 /// All moments of one run if loops run in full, otherwise every fourth and the last, which span the same time.
 pub fn spread<T>(moments: impl IntoIterator<Item = T>) -> Vec<T> {
     let mut moments = Vec::from_iter(moments);
     let last = moments.pop();
-    thin_out(moments, 4, sample().map(|number| number >> 8)).chain(last).collect()
+    thin_out(moments, 4, inner_sample()).chain(last).collect()
 }
 
 /// All cases if loops run in full, otherwise one in so many, and at least one. For cases that are much alike.
@@ -90,11 +92,17 @@ fn setting() -> u64 {
 
 /// The number that chooses the samples, unless loops run in full.
 fn sample() -> Option<usize> {
-    let given = variable!("NETSPLIT_SAMPLE").unwrap_or_else(|| "0".to_owned());
-    let number: u32 = given
-        .parse()
-        .unwrap_or_else(|_| panic!("NETSPLIT_SAMPLE is `{given}`; it must be a whole number below 2^32"));
-    (!is_full()).then_some(number as usize)
+    let parse = |given: String| {
+        given
+            .parse()
+            .unwrap_or_else(|_| panic!("NETSPLIT_SAMPLE is `{given}`; it must be a whole number below 2^32"))
+    };
+    (!is_full()).then(|| variable!("NETSPLIT_SAMPLE").map_or(SAMPLE, parse) as usize)
+}
+
+/// The number for a sample within a sample. With the same number, each case would always get the same part.
+fn inner_sample() -> Option<usize> {
+    sample().map(|number| number + number / 4)
 }
 
 fn parse(given: Option<&str>) -> u64 {

@@ -38,7 +38,7 @@ pub(super) fn chromium_command(suite: Suite<'_>) -> Result<Command> {
 pub(super) fn end_to_end(suite: Suite<'_>) -> Result<Counts> {
     let mut stories = suite.with_seeds(stories::command(suite.workspace, &suite.workspace.dist(), &[])?);
     if !suite.is_long {
-        stories.args(slow_stories::skipped(suite.sample).flat_map(|name| ["--skip", name]));
+        stories.args(slow_stories::ONLY_IF_LONG.map(|name| ["--skip", name]).as_flattened());
     }
     counts::run(&mut stories)
 }

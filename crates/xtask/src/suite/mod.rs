@@ -6,7 +6,6 @@ mod counts;
 mod lints;
 mod native;
 pub(crate) mod quick;
-mod sample;
 mod slow_stories;
 pub(crate) mod steps;
 mod trunk_commands;
@@ -32,22 +31,11 @@ const FULL_SEEDS: (&str, &str) = ("NETSPLIT_SEEDS", "1000");
 struct Suite<'a> {
     workspace: &'a Workspace,
     is_long: bool,
-    /// The number that chooses the cases of the sampled tests.
-    sample: u32,
 }
 
-impl<'a> Suite<'a> {
-    fn new(workspace: &'a Workspace, is_long: bool) -> Result<Self> {
-        let sample = sample::number(workspace)?;
-        if !is_long {
-            println!("Set {}={sample} to repeat these samples on any source tree.", sample::VARIABLE);
-        }
-        Ok(Self { workspace, is_long, sample })
-    }
-
-    /// Sets the sample and this tier's seed counts on a test command, unless the user has overridden them.
+impl Suite<'_> {
+    /// Sets this tier's seed counts on a test command, unless the user has overridden them.
     fn with_seeds(self, mut command: Command) -> Command {
-        command.env(sample::VARIABLE, self.sample.to_string());
         let (variable, full) = FULL_SEEDS;
         if self.is_long && env::var_os(variable).is_none() {
             command.env(variable, full);
@@ -74,7 +62,7 @@ pub(crate) fn run(workspace: &Workspace, steps: &[Step], is_long: bool) -> Resul
     headline("Set-up");
     setup::ensure(workspace, &needs(steps), Report::MissingOnly)?;
     let set_up = start.elapsed();
-    let suite = Suite::new(workspace, is_long)?;
+    let suite = Suite { workspace, is_long };
     let mut started: Vec<(Step, Background)> = Vec::new();
     let mut outcomes = Vec::new();
     for (index, step) in steps.iter().enumerate() {
@@ -128,11 +116,7 @@ fn timed(step: Step, suite: Suite<'_>) -> Result<Outcome> {
 /// What to do after the first of these steps has failed.
 fn how_to_rerun(suite: Suite<'_>, left: &[Step]) -> String {
     let names = Vec::from_iter(left.iter().map(|step| step.name()));
-    let command = if suite.is_long {
-        "cargo xtask test --long".to_owned()
-    } else {
-        format!("{}={} cargo xtask test", sample::VARIABLE, suite.sample)
-    };
+    let command = if suite.is_long { "cargo xtask test --long" } else { "cargo xtask test" };
     let (failed, rest) = (names[0], names.join(","));
     format!(
         "the step `{failed}` failed; `{command} --only {failed}` repeats it, and `--only {rest}` resumes this run"

@@ -38,7 +38,7 @@ pub(crate) fn run(workspace: &Workspace, names: &[String], story: Option<&str>) 
         setup::ensure(workspace, &[Need::NpmPackages], Report::MissingOnly)?;
         npm_tools::check_scripts(workspace)?;
     }
-    let suite = Suite::new(workspace, false)?;
+    let suite = Suite { workspace, is_long: false };
     for selection in selections(&chosen) {
         headline(&format!("Lints and tests: {selection}"));
         lints::clippy_of(workspace, &with_hidden_tests(&selection))?;
