@@ -87,13 +87,11 @@ fn runner(suite: Suite<'_>, selection: &str) -> Result<Command> {
     Ok(command)
 }
 
-/// Runs the examples of the API documentation. The long tier also builds it, where a broken link is an error. That
-/// checks every crate once more.
+/// Builds the API documentation, where a broken link is an error, and runs its examples.
 pub(super) fn documentation(suite: Suite<'_>) -> Result<Counts> {
-    if suite.is_long {
-        let mut doc = suite.cargo(&format!("doc --workspace --no-deps {}", lints::HIDDEN_TESTS))?;
-        shell::run(doc.env("RUSTDOCFLAGS", "-D warnings"))?;
-    }
+    // With these features, the dependencies are those that clippy has checked.
+    let mut doc = suite.cargo(&format!("doc --workspace --no-deps {}", lints::HIDDEN_TESTS))?;
+    shell::run(doc.env("RUSTDOCFLAGS", "-D warnings"))?;
     counts::run(&mut suite.cargo("test --doc")?)
 }
 
