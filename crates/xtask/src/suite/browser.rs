@@ -108,6 +108,8 @@ fn wasm_pack(
     for package in around_runs.iter().chain(in_runs.iter().filter(|_| !suite.is_long)) {
         test.arg(format!("--config=profile.dev.package.{package}.opt-level=0"));
     }
+    // The names of functions would be over half of the module. A panic names its line without them.
+    test.arg("--config=profile.dev.package.netsplit-web.strip=true");
     // The test runner uses the first driver that it finds in the environment.
     test.env_remove("CHROMEDRIVER").env_remove("GECKODRIVER");
     test.arg("--").args(filters);
