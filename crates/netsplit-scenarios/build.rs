@@ -27,6 +27,7 @@ struct Item {
 const EARLIER: &str = "gallery/earlier.json";
 
 fn main() {
+    println!("cargo::metadata=tables={}", env::var("OUT_DIR").expect("cargo sets OUT_DIR"));
     println!("cargo:rerun-if-changed=gallery");
     println!("cargo:rerun-if-changed=src/lesson/markdown");
     println!("cargo:rerun-if-changed={LESSONS}");

@@ -33,7 +33,8 @@ proptest! {
 
 /// The frozen defaults, and the file with the digest of each part. Published links rely on them, so parts may
 /// be added but never changed.
-const DEFAULTS: [&str; 2] = ["defaults/1.json", "defaults/1.digests"];
+const DEFAULTS: [&str; 2] =
+    ["../netsplit-scenarios/defaults/1.json", "../netsplit-scenarios/defaults/1.digests"];
 
 fn read(file: &str) -> String {
     fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(file)).expect("it is committed")

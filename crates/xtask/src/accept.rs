@@ -7,8 +7,8 @@ use crate::workspace::Workspace;
 
 /// Each output, the environment variable that enables it, and the tests that write it, in dependency order.
 const ACCEPTED: [(&str, &str, &str); 8] = [
-    ("Frozen defaults of new protocols", "UPDATE_DEFAULTS", "test --test scenarios documents::"),
-    ("The gallery's files", "UPDATE_GALLERY", "test --lib gallery::tests::"),
+    ("Frozen defaults of new protocols", "UPDATE_DEFAULTS", "test --test documents documents::"),
+    ("The gallery's files", "UPDATE_GALLERY", "test --test scenarios gallery::tests::"),
     ("Golden digests", "UPDATE_GOLDEN", "test --test cross_crate golden::every_scenario"),
     ("Summaries", "UPDATE_EXPECT", "test --test cross_crate gallery::"),
     ("Exercises", "UPDATE_GOLDEN", "test --test cross_crate exercises::the_files"),

@@ -16,7 +16,8 @@ use crate::{npm_tools, shell, stories};
 const FEATURES: &str = "workspace-features";
 const TESTS: &str = "netsplit-tests";
 /// The package that builds the unit tests of these crates.
-const UNIT_TESTS: (&str, [&str; 2]) = ("unit-tests", ["netsplit-explore", "netsplit-protocols"]);
+const UNIT_TESTS: (&str, [&str; 3]) =
+    ("unit-tests", ["netsplit-explore", "netsplit-protocols", "netsplit-scenarios"]);
 /// Data outside the crates, and the package whose tests check it.
 const DATA: [(&str, &str); 3] = [("tests/", TESTS), ("lang/", TESTS), ("lessons/", TESTS)];
 

@@ -24,7 +24,8 @@ fn gallery_files_are_short_and_give_their_whole_record() {
         // A file that is opened on its own has the current versions unless it names others.
         assert_eq!(RunRecord::from_file(&text).as_ref(), Ok(&record), "{}: name its versions", item.path);
 
-        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("gallery/{}.json", item.path));
+        let file = Path::new(env!("CARGO_MANIFEST_DIR"))
+            .join(format!("../netsplit-scenarios/gallery/{}.json", item.path));
         if env::var_os("UPDATE_GALLERY").is_some() {
             fs::write(&file, text).expect("the checkout can be written");
         } else {
