@@ -14,15 +14,14 @@ pub(super) fn format(workspace: &Workspace) -> Result<()> {
     shell::run(&mut shell::cargo(workspace, "fmt --all --check")?)
 }
 
-/// The page has code that is only compiled for wasm, so it is linted twice. Its unit tests and the libraries are the same
-/// in both.
-pub(super) fn clippy(workspace: &Workspace) -> Result<()> {
+/// Only `netsplit-parts` has code of its own for a split page. The long tier also lints the page and the engine for
+/// wasm, where pointers are smaller. That checks all their dependencies a second time.
+pub(super) fn clippy(workspace: &Workspace, is_long: bool) -> Result<()> {
     clippy_of(workspace, &format!("--workspace {HIDDEN_TESTS}"))?;
-    let page = format!(
-        "--package netsplit-web --package netsplit-engine --package netsplit-parts --target {WASM_TARGET} --features split"
-    );
-    let words = format!("clippy {page} --no-deps --lib --bins --test browser -- -D warnings");
-    shell::run(&mut shell::cargo(workspace, &words)?)
+    let page =
+        if is_long { "--package netsplit-web --package netsplit-engine --bins --test browser" } else { "" };
+    let split = format!("--package netsplit-parts --lib --target {WASM_TARGET} --features split");
+    shell::run(&mut shell::cargo(workspace, &format!("clippy {split} {page} --no-deps -- -D warnings"))?)
 }
 
 /// Lints the code and tests selected by these Cargo arguments.

@@ -197,7 +197,7 @@ impl Step {
         match self {
             Step::Format => lints::format(workspace).map(|()| None),
             Step::Scripts => npm_tools::check_scripts(workspace).map(|()| None),
-            Step::Clippy => lints::clippy(workspace).map(|()| None),
+            Step::Clippy => lints::clippy(workspace, suite.is_long).map(|()| None),
             Step::Native => native::without_searches(suite, native::PRODUCT).map(Some),
             Step::Searches => native::searches(suite).map(Some),
             Step::Tools => native::tools(suite).map(Some),
