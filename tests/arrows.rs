@@ -121,16 +121,18 @@ fn crates_depend_only_along_the_arrows() {
     }
 }
 
-/// Otherwise `cargo xtask quick` would not share its builds with `cargo test`.
+/// Otherwise its tests would be compiled twice, or not at all.
 #[test]
-fn the_crate_of_features_names_the_product_and_all_that_its_tests_use() {
+fn a_library_with_unit_tests_builds_them_unless_the_crate_of_unit_tests_does() {
     let members = members();
-    let mut wanted = BTreeSet::new();
-    for (member, manifest) in members.iter().filter(|(name, _)| name.starts_with("netsplit-")) {
-        wanted.insert(member.clone());
-        wanted.extend(keys_of(manifest, &["dev-dependencies"]));
+    let targets = members["unit-tests"]["test"].as_array().expect("it lists its targets");
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates");
+    for (member, manifest) in &members {
+        let is_moved = targets.iter().any(|it| it["path"] == format!("../{member}/src/lib.rs").into());
+        let builds_them = manifest.get("lib").and_then(|lib| lib.get("test")) != Some(&false.into());
+        let has_them = sources(&root.join(member).join("src")).iter().any(|(_, it)| it.contains("#[test]"));
+        assert!(!has_them || builds_them != is_moved, "in crates/{member}/Cargo.toml");
     }
-    assert_eq!(keys_of(&members[FEATURES], &["dev-dependencies"]), wanted, "in crates/{FEATURES}/Cargo.toml");
 }
 
 #[test]

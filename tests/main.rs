@@ -1,6 +1,7 @@
 //! The native cross-crate tests, as one binary.
 
 mod arrows;
+mod builds;
 mod claims;
 mod docs;
 mod gallery;
