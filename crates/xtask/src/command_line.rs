@@ -15,11 +15,17 @@ pub(crate) struct CommandLine {
 }
 
 impl CommandLine {
-    /// The program that the native tests use. Cargo enables the features of their dependencies only if a test is
-    /// selected, so this selects a small one. Otherwise every crate would be compiled a second time.
-    pub(crate) fn as_tested(workspace: &Workspace) -> Result<Self> {
-        shell::run(&mut shell::cargo(workspace, "build --bin netsplit --test kernel")?)?;
-        Ok(Self { program: workspace.cargo_target().join(format!("debug/netsplit{EXE_SUFFIX}")) })
+    /// Builds the program of the native tests if that has been built before. Otherwise it builds one with little
+    /// optimisation, since a few pictures take seconds even so.
+    pub(crate) fn build(workspace: &Workspace) -> Result<Self> {
+        let [tested, preview] = ["debug", "preview"]
+            .map(|folder| workspace.cargo_target().join(folder).join(format!("netsplit{EXE_SUFFIX}")));
+        // Cargo enables the features of the tests' dependencies only if a test is selected, so this selects a small
+        // one. Otherwise every crate would be compiled a second time.
+        let (program, options) =
+            if tested.is_file() { (tested, "--test kernel") } else { (preview, "--profile preview") };
+        shell::run(&mut shell::cargo(workspace, &format!("build --bin netsplit {options}"))?)?;
+        Ok(Self { program })
     }
 
     /// Writes a copy of a document with pictures in the place of its fences.

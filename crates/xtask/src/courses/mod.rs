@@ -80,7 +80,7 @@ pub(crate) fn folder(workspace: &Workspace) -> PathBuf {
 
 /// Writes a copy of a document with pictures in the place of its fences.
 fn picture(workspace: &Workspace, document: &Path, copy: &Path, options: &str) -> Result<()> {
-    CommandLine::as_tested(workspace)?.picture(document, copy, options)
+    CommandLine::build(workspace)?.picture(document, copy, options)
 }
 
 fn mdbook(workspace: &Workspace, sample: &Sample) -> Result<()> {

@@ -43,7 +43,7 @@ pub(crate) fn write(workspace: &Workspace, page: &Path, build: Build) -> Result<
         page.join("embed.js").is_file(),
         "the essay needs a page beside it: `cargo xtask build --release` builds both"
     );
-    let netsplit = build.is_release().then(|| CommandLine::as_tested(workspace)).transpose()?;
+    let netsplit = build.is_release().then(|| CommandLine::build(workspace)).transpose()?;
     let (sources, folder) = (workspace.path(FOLDER), page.join(FOLDER));
     files::clear(&folder)?;
     fs::create_dir_all(&folder).with_context(|| format!("could not create {}", folder.display()))?;
