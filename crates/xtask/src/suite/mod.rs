@@ -18,8 +18,8 @@ use anyhow::{Context, Result};
 
 use crate::background::Background;
 use crate::setup::{self, Need, Report};
-use crate::shell;
 use crate::workspace::Workspace;
+use crate::{shell, stories};
 use counts::Counts;
 use steps::Step;
 
@@ -71,6 +71,10 @@ pub(crate) fn run(workspace: &Workspace, steps: &[Step], is_long: bool) -> Resul
             started.push((later, start_early(suite, later)?));
         }
         headline(&format!("{} of {}: {} (`{}`)", index + 1, steps.len(), step.headline(), step.name()));
+        // The last minutes of the page's build leave a core idle.
+        if *step == Step::Page && steps.contains(&Step::EndToEnd) {
+            stories::compile(workspace)?;
+        }
         let outcome = match started.iter().position(|(later, _)| later == step) {
             Some(place) => finish_early(*step, started.remove(place).1),
             None => timed(*step, suite),
