@@ -50,6 +50,19 @@ fn two_students_at_one_browser_both_keep_their_work() {
 }
 
 #[test]
+fn a_link_with_an_id_opens_the_work_that_is_signed_with_it() {
+    let link = link_to(&asking(&["Why?"]));
+    let browser = after_ada(&link);
+
+    let tab = browser.open(&format!("{link}&student=ada"));
+    assert_eq!(
+        (tab.asks_for_student(), answers(&tab), learning(&tab).points().0),
+        (false, vec!["Ada's."], 1)
+    );
+    assert_eq!(learning(&browser.open(&link)).saved_students().len(), 1);
+}
+
+#[test]
 fn the_stage_shows_no_solution_before_the_lesson_knows_its_student() {
     let link = link_to(&asking(&["Why?"]));
     let browser = Browser::default();

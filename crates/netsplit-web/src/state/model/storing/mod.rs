@@ -53,13 +53,13 @@ impl Model {
             self.storing.last_sequence =
                 Some(drafts.all().first().map(|it| it.code.clone()).unwrap_or_default());
         }
-        self.find_students(storage);
+        let of_student = self.find_students(storage);
         // A file only adds to the stored work, so it comes between reading that and storing the result.
         let of_lesson = self
             .keep_lesson(storage, has_changed)
             .and(self.take_in_file())
             .and(self.keep_lesson(storage, false));
-        of_lesson.and(self.keep_exercise(storage)).and(self.keep_figure(storage))
+        of_student.and(of_lesson).and(self.keep_exercise(storage)).and(self.keep_figure(storage))
     }
 
     /// Stores the branches in the tab's own storage, or restores them. The address has only the one that is shown,

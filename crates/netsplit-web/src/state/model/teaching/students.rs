@@ -10,6 +10,7 @@ use super::super::{Effects, Model};
 use super::change::LessonChange;
 use super::keeping::all_work;
 use super::learning::Learning;
+use super::returning::Awaited;
 use super::work::Work;
 use crate::browser::Storage;
 use crate::state::msg::{Origin, Panel};
@@ -70,6 +71,14 @@ impl Learning {
         self.attendance.identity = Identity::Confirmed;
     }
 
+    /// The student with this id, or else with this name.
+    fn saved_student(&self, given: &str) -> Option<SavedStudent> {
+        let saved = self.saved_students();
+        // In a personal lesson, a name must not lead to the run that has no id.
+        let has_name = |it: &&SavedStudent| !self.lesson().personal && it.name.eq_ignore_ascii_case(given);
+        saved.iter().find(|it| it.id.eq_ignore_ascii_case(given)).or(saved.iter().find(has_name)).cloned()
+    }
+
     fn students_in(&self, stored: &BTreeMap<String, Work>) -> Vec<SavedStudent> {
         let mut ids = BTreeSet::new();
         ids.extend(stored.keys().filter_map(|key| Some(key.split_once('/')?.1)));
@@ -112,12 +121,16 @@ impl Model {
     }
 
     /// Looks up who has worked on the open lesson in this browser, once.
-    pub(in crate::state::model) fn find_students(&mut self, storage: &dyn Storage) {
+    pub(in crate::state::model) fn find_students(&mut self, storage: &dyn Storage) -> Effects {
         let is_due = |it: &&mut Learning| it.attendance.saved.is_none() && self.lesson_draft.is_none();
-        if let Some(learning) = self.lesson.as_mut().filter(is_due) {
-            learning.attendance.saved = Some(learning.students_in(&all_work(storage)));
-            self.revision += 1;
-        }
+        let Some(learning) = self.lesson.as_mut().filter(is_due) else { return Effects::default() };
+        learning.attendance.saved = Some(learning.students_in(&all_work(storage)));
+        self.revision += 1;
+        // The id of a link finds the same work as one that is typed. A link to a step or a run stays where it is.
+        let id = learning.student_id().to_owned();
+        let has_signed = learning.saved_student(&id).is_some_and(|it| it.id.is_empty() && !id.is_empty());
+        let resumes = learning.awaited == Some(Awaited::Place);
+        if has_signed && resumes { self.go_on_as(&id) } else { Effects::default() }
     }
 
     pub(super) fn ask_for_student(&mut self) -> Effects {
@@ -133,11 +146,8 @@ impl Model {
     /// Opens the lesson with the saved work of this id or name, or else for a new student.
     pub(super) fn go_on_as(&mut self, typed: &str) -> Effects {
         let Some(learning) = self.lesson() else { return Effects::default() };
-        let (typed, saved) = (typed.trim(), learning.saved_students());
-        // In a personal lesson, a name must not lead to the run that has no id.
-        let has_name =
-            |it: &&SavedStudent| !learning.lesson().personal && it.name.eq_ignore_ascii_case(typed);
-        let known = saved.iter().find(|it| it.id.eq_ignore_ascii_case(typed)).or(saved.iter().find(has_name));
+        let typed = typed.trim();
+        let known = learning.saved_student(typed);
         if known.is_none() && typed.is_empty() {
             return Effects::default();
         }
@@ -145,7 +155,7 @@ impl Model {
         let is_linked = learning.student().is_none() && learning.work.get().is_empty() && learning.step() > 0;
         let LessonPlace { name, step } = learning.place();
         let place = LessonPlace { name, step: step.filter(|_| is_linked && known.is_none()) };
-        let student = Some(known.map_or(typed, |it| &it.id).to_owned());
+        let student = Some(known.map_or_else(|| typed.to_owned(), |it| it.id));
         let effects = self.open_lesson(&place, Fragment { student, ..Fragment::default() }, Origin::Inside);
         self.lesson.iter_mut().for_each(Learning::confirm_student);
         self.revision += 1;
