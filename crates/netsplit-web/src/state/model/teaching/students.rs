@@ -13,7 +13,7 @@ use super::learning::Learning;
 use super::returning::Awaited;
 use super::work::Work;
 use crate::browser::Storage;
-use crate::state::msg::{Origin, Panel};
+use crate::state::msg::{Msg, Origin, Panel};
 
 /// A student whose work on the open lesson is saved.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -130,7 +130,11 @@ impl Model {
         let id = learning.student_id().to_owned();
         let has_signed = learning.saved_student(&id).is_some_and(|it| it.id.is_empty() && !id.is_empty());
         let resumes = learning.awaited == Some(Awaited::Place);
-        if has_signed && resumes { self.go_on_as(&id) } else { Effects::default() }
+        if !(has_signed && resumes) {
+            return Effects::default();
+        }
+        // A direct call would link the code of lessons into the part that keeps work.
+        self.update(Msg::Lesson(LessonChange::Student(id)))
     }
 
     pub(super) fn ask_for_student(&mut self) -> Effects {
