@@ -27,12 +27,8 @@ const FETCH: &str = "www/boot/fetch_module.js";
 const MOST_PACKED: usize = 3_200;
 /// A small module is in the pack of the first of these groups of splits that needs it, or else in a last one. So a lab
 /// waits only for the first pack.
-const PACKS: [&[&str]; 4] = [
-    &["raft", "register", "quorums", "verdicts"],
-    &["protocols"],
-    &["script", "lessons"],
-    &["controls", "sequences", "diagram"],
-];
+const PACKS: [&[&str]; 4] =
+    [&["raft", "register", "quorums", "verdicts"], &["protocols"], &["script", "lessons"], &["controls"]];
 
 /// Writes the script, the main module and the parts to a subfolder of `staging`, and returns the script's
 /// path without the extension. wasm-split chooses the file names, so the content hash goes in the folder's
