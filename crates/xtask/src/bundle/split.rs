@@ -24,7 +24,9 @@ const LOADER: &str = "./__wasm_split.js";
 /// The replacement for `fetch` that the script calls.
 const FETCH: &str = "www/boot/fetch_module.js";
 /// Modules of up to this many bytes share a file, a *pack*. Most modules that parts share are far smaller.
-const MOST_PACKED: usize = 3_200;
+const MOST_PACKED: usize = 4_000;
+/// The limit for the first pack, which every visitor downloads.
+const MOST_PACKED_FIRST: usize = 3_200;
 /// A small module is in the pack of the first of these groups of splits that needs it, or else in a last one. So a lab
 /// waits only for the first pack.
 const PACKS: [&[&str]; 4] =
@@ -80,6 +82,9 @@ fn pack_small_modules(
         let has_it =
             |split: &&str| parts.get(*split).is_some_and(|stems| stems.iter().any(|other| other == stem));
         let group = PACKS.iter().position(|splits| splits.iter().any(has_it)).unwrap_or(PACKS.len());
+        if group == 0 && bytes.len() > MOST_PACKED_FIRST {
+            continue;
+        }
         let pack = format!("pack_{group}");
         for stems in parts.values_mut().filter(|stems| stems.iter().any(|other| other == stem)) {
             stems.retain(|other| other != stem && *other != pack);
