@@ -6,7 +6,7 @@ use std::process::Command;
 use anyhow::Result;
 
 use super::counts::{self, Counts};
-use super::{Suite, slow_stories, turn};
+use super::{Suite, slow_stories};
 use crate::{browsers, courses, shell, stories};
 
 /// The end-to-end tests that also run in Firefox and WebKit: one for each of the most common activities.
@@ -38,9 +38,7 @@ pub(super) fn chromium_command(suite: Suite<'_>) -> Result<Command> {
 pub(super) fn end_to_end(suite: Suite<'_>) -> Result<Counts> {
     let mut stories = suite.with_seeds(stories::command(suite.workspace, &suite.workspace.dist(), &[])?);
     if !suite.is_long {
-        let turn = turn::number(suite.workspace)?;
-        println!("Set {}={turn} to repeat these stories on any source tree.", turn::VARIABLE);
-        stories.args(slow_stories::skipped(turn).flat_map(|name| ["--skip", name]));
+        stories.args(slow_stories::ONLY_IF_LONG.map(|name| ["--skip", name]).as_flattened());
     }
     counts::run(&mut stories)
 }

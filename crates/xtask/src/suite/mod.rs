@@ -9,7 +9,6 @@ pub(crate) mod quick;
 mod slow_stories;
 pub(crate) mod steps;
 mod trunk_commands;
-mod turn;
 
 use std::env;
 use std::process::Command;
