@@ -6,9 +6,10 @@ use std::time::Duration;
 
 use netsplit_scenarios::gallery::gallery;
 use netsplit_seeds::{combinations, one_in};
+use serde_json::json;
 
-use super::views::{MOMENT, View, view};
-use super::{open, texts};
+use super::look::texts;
+use super::views::{MOMENT, View, open, view};
 use crate::harness::{Page, tell, tell_within};
 
 const CHECKS: &str = concat!(include_str!("overlaps.js"), include_str!("layout.js"));
@@ -116,6 +117,24 @@ async fn the_first_screen_has_few_controls_and_words_and_metrics_and_answers_sha
                 &format!("all('{content}')[0] && named('.tab[aria-selected=true]', /^Metrics$/)"),
             )
             .await;
+        }
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn a_phone_held_sideways_has_a_stage_and_scrolls_to_the_rest() {
+    tell("look-sideways", async |story| {
+        let page = story.open(MOMENT).await;
+        for (width, height) in [(640, 300), (844, 390)] {
+            page.resize(width, height).await;
+            let stage = page.at_rest("document.querySelector('main').clientHeight").await;
+            assert!(stage.as_u64() >= Some(200), "at {width} × {height} the stage is {stage} pixels high");
+            let wheel = json!({ "type": "mouseWheel", "x": 20, "y": 20, "deltaX": 0, "deltaY": 600 });
+            page.dev_tools("Input.dispatchMouseEvent", wheel).await;
+            let end = "document.querySelector('.app').getBoundingClientRect().bottom";
+            page.until("the end of the page is in sight", &format!("{end} <= innerHeight")).await;
+            page.script("scrollTo(0, 0);").await;
         }
     })
     .await;

@@ -66,8 +66,8 @@ const overlaps = () => {
   const found = read.filter(({ box }) => box.isCut).map(({ text }) => `“${text}” is cut off`);
   read.forEach((one, index) => {
     for (const other of read.slice(index + 1)) {
-      const isOther = one.holder !== other.holder && areOfOneLayer(one.holder, other.holder);
-      if (isOther && meets(one.box, other.box)) found.push(`“${one.text}” and “${other.text}” lie over each other`);
+      const isOver = one.holder !== other.holder && meets(one.box, other.box);
+      if (isOver && areOfOneLayer(one.holder, other.holder)) found.push(`“${one.text}” and “${other.text}” lie over each other`);
     }
   });
   const bodies = all('.node-body, .client-body').filter(isVisible);

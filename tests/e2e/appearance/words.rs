@@ -1,21 +1,14 @@
 //! Translations: all text comes from a table and fits its box, none is interpreted as markup, and the
 //! language never affects a run.
 
-mod layout;
-mod overlaps;
-mod views;
-
 use netsplit_seeds::{combinations, one_in};
 use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::look::SIZES;
+use super::look::texts;
+use super::views::{LOOK, MOMENT, VIEWS, View, open};
 use crate::harness::{Page, Story, tell};
-use views::{MOMENT, VIEWS, View};
-
-/// Helpers that find untranslated text and boxes that are too small.
-const LOOK: &str = include_str!("words.js");
 
 /// Runs a script on these views in one language, and returns each finding once, with the first view that has it.
 async fn on_views(
@@ -36,38 +29,6 @@ async fn on_views(
         }
     }
     found
-}
-
-/// Opens a view, and returns whether all the elements that lead to it were found.
-async fn open(page: &Page, view: &View, language: &str) -> bool {
-    page.go(&format!("?lang={language}{}", view.address)).await;
-    page.until("the rest of the page is there", "document.querySelector('#text-view-title')").await;
-    for step in view.steps {
-        // A closed sheet has only its main tabs.
-        if step.starts_with("byId('tab-") {
-            // Without room for tabs, the tray opens a panel, which then has them.
-            if page.look("!all('.tab')[0]").await == true {
-                page.click("document.querySelector('.tray > button')").await;
-                page.click("document.querySelector('.tray [name=tab-history]')").await;
-            }
-            page.script(&format!("{LOOK}\nif (!{step}) byId('tab-settings').click();")).await;
-        }
-        // On a narrow stage, a node's menu is short at first, and its last item shows the rest.
-        let show_rest = "if (all('.menu-item').length === 4) all('.menu-item')[3].click();";
-        page.script(&format!("{LOOK}\nif (!({step})) {{ {show_rest} }}")).await;
-        let opened = format!("{LOOK}\nreturn activated({step});");
-        if page.script(&opened).await != Value::Bool(true) {
-            return false;
-        }
-        // The opened element is drawn in the next frame.
-        page.script_later("requestAnimationFrame(() => requestAnimationFrame(() => arguments[0]()));").await;
-    }
-    true
-}
-
-fn texts(value: &Value) -> Vec<String> {
-    let list = value.as_array().expect("it is a list");
-    list.iter().map(|text| text.as_str().unwrap_or_default().to_owned()).collect()
 }
 
 #[tokio::test]
@@ -179,23 +140,6 @@ async fn a_number_with_a_decimal_comma_is_read_in_either_language() {
                 page.until(&format!("{typed} is read"), &format!("{field}.value === '{shown}'")).await;
             }
         }
-    })
-    .await;
-}
-
-#[tokio::test]
-async fn pictures_of_the_german_page_at_three_sizes() {
-    tell("words-pictures", async |story| {
-        let page = story.fresh().await;
-        let mut misfits = Vec::new();
-        for (width, height) in SIZES {
-            page.resize(width, height).await;
-            page.go(&format!("?lang=de{MOMENT}")).await;
-            page.until("the rest of the page is there", "document.querySelector('#text-view-title')").await;
-            page.picture(&format!("words-de-{width}x{height}")).await;
-            misfits.extend(texts(&page.script(&format!("{LOOK}\nreturn misfits();")).await));
-        }
-        assert!(misfits.is_empty(), "{misfits:#?}");
     })
     .await;
 }
