@@ -33,6 +33,14 @@ async fn article(page: &Page, scenario: &str) {
         .await;
 }
 
+/// Waits until a swipe has scrolled the article. A busy page learns that late, because another thread scrolls it.
+async fn scroll_by_swipe(page: &Page, from: Spot) {
+    page.touch(from, Spot { y: from.y - 70.0, ..from }).await;
+    page.leave().await;
+    page.until(&format!("a swipe from {from:?} has scrolled the article"), "scrollY > 30").await;
+    scroll_back(page).await;
+}
+
 /// Swipes upwards from a spot of the frame, and returns how far the article has scrolled. Then scrolls back.
 async fn swipe(page: &Page, from: Spot) -> f64 {
     swipe_after(page, 0.0, from).await
@@ -42,6 +50,11 @@ async fn swipe(page: &Page, from: Spot) -> f64 {
 async fn swipe_after(page: &Page, rest: f64, from: Spot) -> f64 {
     page.touch_after(rest, from, Spot { y: from.y - 70.0, ..from }).await;
     page.leave().await;
+    scroll_back(page).await
+}
+
+/// Returns how far the article was scrolled, and enters the lab again.
+async fn scroll_back(page: &Page) -> f64 {
     let scrolled = page.at_rest("[scrollY]").await[0].as_f64().expect("it is a number");
     page.script("scrollTo(0, 0);").await;
     page.enter(FRAME).await;
@@ -66,7 +79,7 @@ async fn a_swipe_scrolls_the_article_unless_a_hold_or_a_tool_has_armed_it() {
             places.push(Spot::of(&page.look(&format!("middle('{part}')")).await));
         }
         for place in places {
-            assert!(swipe(&page, place).await > 30.0, "{place:?}");
+            scroll_by_swipe(&page, place).await;
         }
         assert_eq!((page.moment().await, page.look("walls().length").await), (before, json!(0)));
         assert_eq!(page.look("people()").await, people);
@@ -114,9 +127,8 @@ async fn a_hold_of_any_length_drags_the_wall_and_a_flick_over_it_scrolls() {
             assert!(moved / across > 0.25 && page.look(MENU).await == 0, "{millis} ms");
         }
         let before = wall_x().await;
-        let scrolled = swipe(&page, on_wall().await).await;
-        println!("flick over the wall: the article scrolls by {scrolled} px");
-        assert!(scrolled > 30.0 && (wall_x().await - before).abs() < 1.0);
+        scroll_by_swipe(&page, on_wall().await).await;
+        assert!((wall_x().await - before).abs() < 1.0, "a flick leaves the wall where it is");
 
         let server = page.person("n4").await.at;
         page.hold(Duration::from_secs(1), server, server).await;
