@@ -17,10 +17,13 @@ use netsplit_scenarios::open::open;
 use netsplit_seeds::combinations;
 use netsplit_sim::event::EventKind;
 use netsplit_sim::run::Run;
+use netsplit_view::explanation::usual_subject;
 use netsplit_view::summary::Summary;
 use rayon::prelude::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};
 
 use crate::runs::availability;
+use crate::search::explanations;
+use crate::sequences::legibility;
 use SlowCheck::{Exports, ViewsOfPast, ViewsWhilePlaying};
 
 /// A check gets the scenario's path, its record, and a fork of the run with the cursor at its end.
@@ -41,16 +44,26 @@ fn every_scenario_passes_every_check_and_is_summed_up_as_recorded() {
     let turns = combinations(0..gallery().len(), &[ViewsWhilePlaying, ViewsOfPast, Exports]);
     let check = |(place, item)| check(item, &|slow| turns.contains(&(place, slow)));
     // A few scenarios take most of the time, so the cores take one at a time.
-    let (summaries, exported): (String, Vec<_>) =
-        gallery().par_iter().enumerate().with_max_len(1).map(check).unzip();
-    let exported = Vec::from_iter(exported.into_iter().flatten());
+    let all: Vec<_> = gallery().par_iter().enumerate().with_max_len(1).map(check).collect();
+    let mut arrows = Vec::from_iter(all.iter().filter_map(|it| it.arrows));
+    arrows.sort_unstable();
+    assert!(arrows.len() > 50 && arrows[arrows.len() / 2] <= 15, "explanations have few arrows: {arrows:?}");
+    let exported = Vec::from_iter(all.iter().filter_map(|it| it.exported.as_ref()));
     assert!(exported.iter().filter(|it| it.is_diagram_shortened).count() > exported.len() / 20);
     assert!(exported.iter().map(|it| it.operations).sum::<usize>() > 100);
+    let summaries = String::from_iter(all.iter().map(|it| it.summary.as_str()));
     expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/golden/summaries.txt")].assert_eq(&summaries);
 }
 
-/// Returns the scenario's summary, and what was checked of its exports.
-fn check(item: &GalleryItem, gets: &dyn Fn(SlowCheck) -> bool) -> (String, Option<exports::Checked>) {
+/// What the checks of one scenario leave to be checked across all of them.
+struct Checked {
+    summary: String,
+    /// The number of arrows in its explanation, if it has one.
+    arrows: Option<usize>,
+    exported: Option<exports::Checked>,
+}
+
+fn check(item: &GalleryItem, gets: &dyn Fn(SlowCheck) -> bool) -> Checked {
     let record = item.record().expect(item.path);
     let mut run = open(&record).expect(item.path);
     if gets(ViewsWhilePlaying) {
@@ -60,10 +73,23 @@ fn check(item: &GalleryItem, gets: &dyn Fn(SlowCheck) -> bool) -> (String, Optio
     for check in CHECKS.into_iter().chain(gets(ViewsOfPast).then_some(views::check_played as Check)) {
         check(item.path, &record, &mut *run.fork());
     }
+    let summary = Summary::of(&*run, &record);
     let mut lines = vec![item.path.to_owned()];
-    lines.extend(Summary::of(&*run, &record).answers().map(|answer| answer.verdict.line()));
+    lines.extend(summary.answers().map(|answer| answer.verdict.line()));
     lines.extend(warnings::of_file(&record.to_json(), &record));
-    (lines.join("\n  ") + "\n", gets(Exports).then(|| exports::check(item.path, &record, &mut *run)))
+    Checked {
+        summary: lines.join("\n  ") + "\n",
+        arrows: check_explanation(item.path, &record, &*run, &summary),
+        exported: gets(Exports).then(|| exports::check(item.path, &record, &mut *run)),
+    }
+}
+
+/// The explanation of a failing run is true and legible. Returns its number of arrows.
+fn check_explanation(path: &str, record: &RunRecord, run: &dyn Run, summary: &Summary) -> Option<usize> {
+    let subject = record.scenario.extension.map.is_none().then(|| usual_subject(run, summary))??;
+    let explanation = explanations::checked(path, run, &record.scenario, &subject);
+    assert_eq!(legibility::of_explanation(path, &explanation), [""; 0]);
+    Some(explanation.story.messages.len())
 }
 
 fn check_expectations(path: &str, record: &RunRecord, run: &mut dyn Run) {

@@ -25,9 +25,11 @@ fn the_german_table_is_well_formed_and_two_texts_never_share_a_hash() {
 }
 
 #[test]
-fn every_message_has_a_german_sentence() {
-    let known = dictionary("de");
-    let mut missing: Vec<_> = everything().into_iter().filter(|(text, _)| !known.has(text)).collect();
+fn every_message_has_a_german_sentence_and_none_is_left_over() {
+    let (known, used) = (dictionary("de"), everything());
+    let left: Vec<_> = known.texts().filter(|(text, _)| !used.contains_key(*text)).collect();
+    let lines: String = left.iter().map(|(text, place)| format!("{place}: {text}\n")).collect();
+    let mut missing: Vec<_> = used.into_iter().filter(|(text, _)| !known.has(text)).collect();
     missing.sort_by(|(_, place), (_, other)| place.cmp(other));
     let mut report = String::new();
     let mut file = PathBuf::new();
@@ -39,15 +41,12 @@ fn every_message_has_a_german_sentence() {
         report.push_str(&missing_line(text));
         report.push('\n');
     }
-    assert!(missing.is_empty(), "{} without German; for lang/de/<module>.toml:\n{report}", missing.len());
-}
-
-#[test]
-fn no_german_sentence_is_left_over() {
-    let (known, used) = (dictionary("de"), everything());
-    let left: Vec<_> = known.texts().filter(|(text, _)| !used.contains_key(*text)).collect();
-    let lines: String = left.iter().map(|(text, place)| format!("{place}: {text}\n")).collect();
-    assert!(left.is_empty(), "{} are shown nowhere:\n{lines}", left.len());
+    assert!(
+        missing.is_empty() && left.is_empty(),
+        "{} without German; for lang/de/<module>.toml:\n{report}\n{} are shown nowhere:\n{lines}",
+        missing.len(),
+        left.len()
+    );
 }
 
 /// Describing the same run in two languages changes only the words and the decimal separator.

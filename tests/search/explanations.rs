@@ -31,7 +31,7 @@ fn events(story: &Story) -> impl Iterator<Item = &Event> {
 }
 
 /// Checks the explanation of a subject at the cursor.
-pub(super) fn checked(name: &str, run: &dyn Run, scenario: &Scenario, subject: &Subject) -> Explanation {
+pub(crate) fn checked(name: &str, run: &dyn Run, scenario: &Scenario, subject: &Subject) -> Explanation {
     let explanation =
         Explanation::of(run, scenario, subject, run.step()).unwrap_or_else(|error| panic!("{name}: {error}"));
     let story = &explanation.story;
@@ -203,20 +203,6 @@ pub(super) fn assert_tells(explanation: &Explanation, parts: &[&str]) {
 #[test]
 fn a_counter_is_drawn_as_a_number() {
     assert_tells(&of_gallery("register/ap-last-ticket"), &["n1: x=1.", "n3: x=1."]);
-}
-
-#[test]
-fn every_failing_run_of_the_gallery_is_explained_in_few_arrows() {
-    let explained = one_in(2, gallery::gallery()).collect::<Vec<_>>().into_par_iter().filter_map(|item| {
-        let record = item.record().unwrap();
-        let run = record.scenario.extension.map.is_none().then(|| to_end(&record))?;
-        let subject = usual_subject(&*run, &Summary::of(&*run, &record))?;
-        Some(checked(item.path, &*run, &record.scenario, &subject).story.messages.len())
-    });
-    let mut arrows: Vec<_> = explained.collect();
-    arrows.sort_unstable();
-    println!("{} runs; arrows: median {}, most {:?}", arrows.len(), arrows[arrows.len() / 2], arrows.last());
-    assert!(arrows.len() > 25 && arrows[arrows.len() / 2] <= 15, "{arrows:?}");
 }
 
 #[test]

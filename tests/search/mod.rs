@@ -6,7 +6,7 @@ mod classic_bugs;
 mod differential;
 mod discard_explanations;
 mod exhaustive;
-mod explanations;
+pub(crate) mod explanations;
 mod find_figures;
 mod find_nothing;
 mod mechanisms;

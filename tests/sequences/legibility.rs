@@ -4,16 +4,14 @@
 use std::path::Path;
 use std::{env, fs};
 
-use netsplit_scenarios::gallery;
 use netsplit_scenarios::sequence::Draft;
 use netsplit_scenarios::sequence::examples::EXAMPLES;
 use netsplit_view::diagram::{Diagram, Story, draw};
-use netsplit_view::explanation::{Explanation, usual_subject};
+use netsplit_view::explanation::Explanation;
 use netsplit_view::geometry::{Point, inside, intersection};
 use netsplit_view::picture::sequence::Sheet;
 use netsplit_view::picture::{Colours, PRINT_WIDTH};
 use netsplit_view::sequence::{Figure, anomalies};
-use netsplit_view::summary::Summary;
 use netsplit_view::svg::element::{Content, Element};
 use netsplit_view::svg::measure::{self, Weight};
 use rayon::prelude::{IntoParallelIterator, ParallelIterator};
@@ -232,24 +230,18 @@ fn of_sequence((name, text): (String, String)) -> Vec<String> {
     report(&name, |width| Diagram::of(&story, width), sheet)
 }
 
-fn of_explanation(item: &gallery::GalleryItem) -> Option<Vec<String>> {
-    let record = item.record().unwrap();
-    let run = record.scenario.extension.map.is_none().then(|| finished(&record))?;
-    let subject = usual_subject(&*run, &Summary::of(&*run, &record))?;
-    let explanation = Explanation::of(&*run, &record.scenario, &subject, run.step()).unwrap();
-    let sheet = |width| Sheet::of_explanation(&explanation, width, None);
-    Some(report(item.path, |width| Diagram::of(&explanation.story, width), sheet))
+/// The faults of an explanation's picture, on a phone and on paper.
+pub(crate) fn of_explanation(name: &str, explanation: &Explanation) -> Vec<String> {
+    let sheet = |width| Sheet::of_explanation(explanation, width, None);
+    report(name, |width| Diagram::of(&explanation.story, width), sheet)
 }
 
 #[test]
-fn every_example_and_every_explanation_is_legible_on_a_phone_and_on_paper() {
+fn every_example_is_legible_on_a_phone_and_on_paper() {
     let examples = EXAMPLES.iter().map(|example| (example.name.to_owned(), example.text().to_string()));
     let crowded =
         CROWDED.iter().zip(1..).map(|(lines, it)| (format!("crowded-{it}"), lines.replace("; ", "\n")));
-    let sequences = Vec::from_iter(examples.chain(crowded)).into_par_iter().map(of_sequence);
-    let explanations = gallery::gallery().into_par_iter().filter_map(of_explanation);
-    let reports: Vec<_> = sequences.chain(explanations).collect();
-    assert!(reports.len() > EXAMPLES.len() + CROWDED.len() + 50, "too few runs are explained");
+    let reports: Vec<_> = Vec::from_iter(examples.chain(crowded)).into_par_iter().map(of_sequence).collect();
     let failing = reports.concat();
     assert!(
         failing.is_empty(),

@@ -8,7 +8,7 @@ mod diagrams;
 mod drafts;
 mod figures;
 mod language;
-mod legibility;
+pub(crate) mod legibility;
 mod lines;
 mod log_model;
 mod meanings;
