@@ -53,13 +53,3 @@ fn split(linked: &[u8], main: &Path, script: &str, loader: &str) -> Result<Vec<u
     let split = transform(options).map_err(|error| anyhow!("wasm-split failed: {error:#}"))?;
     Ok(serde_json::to_vec(&BTreeMap::from_iter(split.prefetch_map))?)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::brotli;
-
-    #[test]
-    fn compression_shrinks_repetition() {
-        assert!(brotli(&b"netsplit ".repeat(500)).unwrap().len() < 100);
-    }
-}

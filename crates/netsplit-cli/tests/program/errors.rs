@@ -40,7 +40,8 @@ fn a_bad_document_is_refused_with_its_field() {
     let told = refused(&["run", &path]);
     assert!(told.contains("bad.json") && told.contains("nodes"), "{told}");
     assert_eq!(netsplit_reading(&["run", "-"], "no JSON").code, 2);
-    let huge = "x".repeat(limits::DOCUMENT_BYTES + 1);
+    // The limit counts bytes, and this character has four.
+    let huge = format!(r#"{{"schema":1,"title":"{}"}}"#, "😀".repeat(limits::DOCUMENT_BYTES / 4));
     assert!(refused(&["run", &file_with("huge.json", &huge)]).contains("exceeds the size limit"));
 }
 

@@ -89,8 +89,9 @@ fn runner(suite: Suite<'_>, selection: &str) -> Result<Command> {
 
 /// Builds the API documentation, where a broken link is an error, and runs its examples.
 pub(super) fn documentation(suite: Suite<'_>) -> Result<Counts> {
-    // With these features, the dependencies are those that clippy has checked.
-    let mut doc = suite.cargo(&format!("doc --workspace --no-deps {}", lints::HIDDEN_TESTS))?;
+    // Selecting the examples enables the dependencies of tests, whose features clippy has checked the libraries with.
+    let words = format!("doc --workspace --lib --bins --examples --no-deps {}", lints::HIDDEN_TESTS);
+    let mut doc = suite.cargo(&words)?;
     shell::run(doc.env("RUSTDOCFLAGS", "-D warnings"))?;
     counts::run(&mut suite.cargo("test --doc")?)
 }
