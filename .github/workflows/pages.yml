@@ -35,7 +35,7 @@ jobs:
       options: --shm-size=1g
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - name: Cache the compiled dependencies
@@ -45,7 +45,7 @@ jobs:
           save-if: ${{ github.ref_name == github.event.repository.default_branch }}
       # Caches are saved in reverse order, so the tools are saved before rust-cache deletes them from target/.
       - name: Cache the installed tools
-        uses: actions/cache@v5
+        uses: actions/cache@v6
         with:
           path: target/tools
           key: tools-${{ matrix.name }}-${{ hashFiles('Cargo.lock', 'crates/xtask/src/cargo_tools.rs') }}
