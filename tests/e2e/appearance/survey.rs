@@ -42,6 +42,7 @@ const ZOOMED: Size = (720, 450);
 /// Frames in other pages.
 const FRAMES: [Size; 6] = [(960, 600), (720, 480), (640, 400), (480, 320), (400, 300), (320, 180)];
 
+// Each of these lists begins with the one before it, so the order in `STAGE` matters.
 pub(super) const AXE: &[Check] = WAY_IN.split_at(1).0;
 pub(super) const FINGERS: &[Check] = WAY_IN.split_at(3).0;
 pub(super) const WAY_IN: &[Check] = STAGE.split_at(5).0;

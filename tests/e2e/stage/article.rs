@@ -33,7 +33,7 @@ async fn article(page: &Page, scenario: &str) {
         .await;
 }
 
-/// Waits until a swipe has scrolled the article. A busy page learns that late, because another thread scrolls it.
+/// Swipes upwards from a spot of the frame, and waits until the article has scrolled. Then scrolls back.
 async fn scroll_by_swipe(page: &Page, from: Spot) {
     page.touch(from, Spot { y: from.y - 70.0, ..from }).await;
     page.leave().await;
