@@ -29,8 +29,13 @@ const MOST_PACKED: usize = 4_000;
 const MOST_PACKED_FIRST: usize = 3_200;
 /// A small module is in the pack of the first of these groups of splits that needs it, or else in a last one. So a lab
 /// waits only for the first pack.
-const PACKS: [&[&str]; 4] =
-    [&["raft", "register", "quorums", "verdicts"], &["protocols"], &["script", "lessons"], &["controls"]];
+const PACKS: [&[&str]; 5] = [
+    &["raft", "register", "quorums", "verdicts"],
+    &["protocols"],
+    &["script", "lessons"],
+    &["controls"],
+    &["sequences", "diagram", "services"],
+];
 
 /// Writes the script, the main module and the parts to a subfolder of `staging`, and returns the script's
 /// path without the extension. wasm-split chooses the file names, so the content hash goes in the folder's
