@@ -26,10 +26,12 @@ impl Server {
             if rule.covers(object, newest) && (!blind || object == sent) {
                 continue;
             }
-            ctx.note(Note::new(rules::READ_REPAIR, [node(ctx.me), u64::from(coordination.key), node(*id)]));
+            let key = u64::from(coordination.key);
             if *id == ctx.me {
+                ctx.note(Note::new(rules::REPAIR_OWN_COPY, [node(ctx.me), key]));
                 self.on_repair(ctx.me, coordination.key, sent, ctx);
             } else {
+                ctx.note(Note::new(rules::READ_REPAIR, [node(ctx.me), key, node(*id)]));
                 ctx.send(*id, Message::Repair(coordination.key, sent.clone()));
             }
         }

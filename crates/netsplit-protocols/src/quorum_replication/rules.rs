@@ -10,8 +10,7 @@ rules! {
     notable COORDINATE_READ ("§4.5"):
         "{node} requests {key} from {n|server|servers}, and answers its client once {n|of them has|of them have} replied.";
     notable REFUSE ("§4.5"):
-        "{node} rejects the request: of the servers that could hold {key}, it believes {n} to be up, but it needs \
-         {n}. Nothing was stored.";
+        "{node} refuses: of the servers for {key}, it believes {n} to be up, and needs {n}.";
     notable REFUSE_TOO_MANY ("§4.3"):
         "{node} rejects the request: the client wants {n} replicas to answer for {key}, which has only {n}.";
     routine ACK ("§4.5"): "{node} has {n} of {n} acknowledgements for {key}.";
@@ -137,4 +136,5 @@ rules! {
         "Because of its flaw, {node} acknowledges the write to {node} before its disk has it. It should wait for the sync.";
     notable GIVE_UP_UNSYNCED ("§4.5"):
         "{node} has enough acknowledgements for {key}, but times out before its own disk has recorded the request.";
+    notable REPAIR_OWN_COPY ("§5"): "{node} repairs its own copy of {key}, which is older than another reply.";
 }

@@ -33,7 +33,7 @@ pub(super) fn facts(config: &Config) -> SequenceFacts {
         answers: &[kind::ACK, kind::REPLY, kind::HANDOFF_ACK, kind::PONG, kind::GOSSIP_ACK, kind::READY],
         routine: &[],
         objections: &[rules::REFUSE, rules::REFUSE_TOO_MANY, rules::UNAVAILABLE, rules::NOT_ON_RING],
-        noteworthy: &[rules::READ_REPAIR, rules::BLOCKING_REPAIR, rules::STORE_HINT],
+        noteworthy: &[rules::READ_REPAIR, rules::REPAIR_OWN_COPY, rules::BLOCKING_REPAIR, rules::STORE_HINT],
         repairs_late: config.read_repair && !config.is_cassandra(),
         own_limits: &[rules::REFUSE_ORDER_CHANGING],
         clocks: match config.reconciliation {

@@ -27,12 +27,12 @@ rules! {
     commit WRITE_BACK_DONE (ABD): "{node} sees {n|replica|replicas} ({n} needed) storing the value {node} reads.";
     routine ASK_AGAIN: "{node} asks the silent replicas again about {node}'s request.";
     fault REFUSE_TOO_FEW:
-        "{node} has heard from only {n} of the replicas, needs {n}, and refuses {node}'s request: nothing was stored.";
+        "{node} has heard from only {n} of the replicas, needs {n}, and refuses {node}'s request.";
     fault CANNOT_TELL:
         "{node} has acknowledgements from only {n} of the replicas, needs {n}, and tells {node} that the outcome is unknown.";
     fault CALL_IT_FAILED:
         "{node} has acknowledgements from only {n} of the replicas, needs {n}, and tells {node} that the request failed.";
-    notable REFUSE_UNSUPPORTED: "{node} refuses {node}'s request: {key} does not support this operation.";
+    notable REFUSE_UNSUPPORTED: "{node} refuses {node}'s request: the data type of {key} has no such operation.";
     notable REFUSE_CAS ("Herlihy 1991"):
         "{node} refuses {node}'s request: a compare-and-set on {key} needs consensus, which no register can provide.";
     routine KNOWN_REQUEST: "{node} has already accepted this request from {node} and ignores it.";

@@ -54,8 +54,8 @@ fn a_side_without_a_majority_refuses_and_stores_nothing() {
     assert_eq!(
         lab.said("refuse-too-few"),
         [
-            "n1 has heard from only 2 of the replicas, needs 3, and refuses c1's request: nothing was stored.",
-            "n2 has heard from only 2 of the replicas, needs 3, and refuses c2's request: nothing was stored.",
+            "n1 has heard from only 2 of the replicas, needs 3, and refuses c1's request.",
+            "n2 has heard from only 2 of the replicas, needs 3, and refuses c2's request.",
         ]
     );
 }
