@@ -136,6 +136,11 @@ pub struct Choice {
 }
 
 impl Control {
+    /// Whether it sets how many servers there are, or how many a request needs.
+    pub fn has_numbers(&self) -> bool {
+        self.knobs.iter().any(|knob| !matches!(knob.values, Values::Designs(_)))
+    }
+
     /// The fields for this scenario. A value from outside the usual range is among the choices too.
     pub fn fields(&self, scenario: &Scenario) -> Vec<Field> {
         let field = |knob: &Knob| {

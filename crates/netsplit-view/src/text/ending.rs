@@ -79,19 +79,19 @@ impl Leadership {
         };
         let gone = self.entries.iter().skip_while(|own| !is_replaced(own));
         let gone = Vec::from_iter(gone.filter(|entry| entry.operation.is_some()));
-        let has_stepped_down = row.authority != Authority::Leader || row.epoch != self.epoch;
+        let has_stepped_down = row.authority == Authority::None || row.epoch != self.epoch;
+        let is_erased = |own: &Entry| {
+            let copies = own.operation.map(|write| Copies::of_entry(write, own.cell.index, own.epoch));
+            copies.is_some_and(|mut it| it.is_missing_at(run, self.leader))
+        };
+        let gone = if gone.first().is_some_and(|first| is_erased(first)) { gone } else { Vec::new() };
         let sentences = [
             has_stepped_down.then(|| say!("{leader} steps down.", leader = row.name)),
             discarding(&gone),
             gone.iter().find_map(|entry| retry(run, &logs, entry)),
         ];
         let text = Vec::from_iter(sentences.into_iter().flatten()).join(" ");
-        // An explanation knows only what has happened.
-        let is_erased = |own: &&&Entry| {
-            let copies = own.operation.map(|write| Copies::of_entry(write, own.cell.index, own.epoch));
-            copies.is_some_and(|mut it| it.is_missing_at(run, self.leader))
-        };
-        let discarded = gone.first().filter(is_erased).and_then(|entry| request(run, entry));
+        let discarded = gone.first().and_then(|entry| request(run, entry));
         (!text.is_empty()).then(|| Ending { text, discarded: discarded.map(|row| row.invoked.step) })
     }
 }

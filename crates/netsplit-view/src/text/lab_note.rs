@@ -6,7 +6,7 @@ use netsplit_sim::collections::inserted;
 use netsplit_sim::describe::{Mark, shown_value};
 use netsplit_sim::history::{Function, OpRow, Outcome};
 use netsplit_sim::id::{Link, NodeId};
-use netsplit_sim::run::Run;
+use netsplit_sim::run::{Run, Status};
 use netsplit_words::say;
 
 use crate::stage::groups::{self, Partition};
@@ -27,6 +27,8 @@ pub enum Miss {
         has_reads: bool,
         /// Whether more than one wall stands.
         has_several_walls: bool,
+        /// Whether a server is down or paused.
+        has_stopped_server: bool,
     },
 }
 
@@ -41,7 +43,12 @@ impl Miss {
             None
         } else if sides.iter().all(|side| !side_view(run, side).able) {
             let has_reads = run.history().iter().any(|row| row.operation.is_read());
-            Some(Self::TooFewServers { has_reads, has_several_walls: run.walls().len() > 1 })
+            let has_stopped_server = topology.servers().any(|server| run.status(server) != Status::Up);
+            Some(Self::TooFewServers {
+                has_reads,
+                has_several_walls: run.walls().len() > 1,
+                has_stopped_server,
+            })
         } else {
             sides
                 .iter()
@@ -50,14 +57,15 @@ impl Miss {
         }
     }
 
-    /// It names the next move, unless a [better wall](better_wall) is offered.
-    pub fn sentence(self, has_better_wall: bool) -> String {
+    /// It names the next move, unless a [better wall](better_wall) is offered. `has_numbers` means that the lab has
+    /// numbers to choose.
+    pub fn sentence(self, has_better_wall: bool, has_numbers: bool) -> String {
         match self {
             Self::NoServer(client) => {
                 say!("{client} reaches no server, so no design could serve it.", client)
             }
             Self::SameSide => say!("The clients are on the same side. Part them to see more.").to_owned(),
-            Self::TooFewServers { has_reads, has_several_walls } => {
+            Self::TooFewServers { has_reads, has_several_walls, has_stopped_server } => {
                 let lack = if has_reads {
                     say!("No side has enough servers for both reads and writes.")
                 } else {
@@ -66,7 +74,9 @@ impl Miss {
                 let next = match (has_better_wall, has_several_walls) {
                     (true, _) => "",
                     (false, true) => say!("Remove a wall."),
-                    (false, false) => say!("Try other numbers below."),
+                    _ if has_stopped_server => say!("Bring a server back, or remove the wall."),
+                    _ if has_numbers => say!("Try other numbers below."),
+                    _ => say!("Remove the wall."),
                 };
                 [lack, " ", next].concat().trim_end().to_owned()
             }

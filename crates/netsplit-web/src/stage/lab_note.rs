@@ -27,7 +27,8 @@ pub(crate) fn lab_sentence(model: &Model, side: Side) -> Option<Sentence> {
         let has_better = run.walls().len() == 1 && lab_note::better_wall(run, session.layout()).is_some();
         let may_move = model.closed(Lock::Faults).is_none() && model.sides().versus().is_none();
         let kind = if has_better && may_move { Sentence::BetterWall } else { Sentence::Situation };
-        return Some(kind(miss.sentence(has_better)));
+        let has_numbers = is_offered(model) && lab.control(session.scenario()).has_numbers();
+        return Some(kind(miss.sentence(has_better, has_numbers)));
     }
     let note = election.or_else(|| lab_note::rival_write(run));
     note.map(Sentence::Situation).or_else(|| countdown(model, session)).or_else(|| {

@@ -61,6 +61,8 @@ pub struct NodeFacts {
     /// The value that stands inside its outline, in place of its badge.
     pub(crate) value: Option<OnlyValue>,
     pub(crate) has_evident_role: bool,
+    /// Whether the word for its role would seem to be about its value, as in “x=A removed”.
+    pub(crate) has_misleading_role: bool,
     pub(crate) is_in_trouble: bool,
     pub(crate) has_decided_against: bool,
     /// `round 3`.
@@ -84,7 +86,9 @@ impl NodeFacts {
         let word = self.role(node);
         // Below a value, the outline is narrower.
         let room = radius * if self.value.is_some() { 1.3 } else { 1.9 };
-        let fits = radius >= 27.0 && word.chars().count() as f64 * CAPTION_LETTER <= room;
+        let fits = !self.has_misleading_role
+            && radius >= 27.0
+            && word.chars().count() as f64 * CAPTION_LETTER <= room;
         (fits && node.status != Status::Crashed && !self.is_liar && !self.has_evident_role).then_some(word)
     }
 
@@ -306,6 +310,7 @@ pub(in crate::stage) fn node_with_facts(
             entries,
             epoch: facts.epoch,
             old_role: None,
+            has_misleading_role: value.is_some() && !run.facts().has_leaders(),
             value,
             has_evident_role,
             is_in_trouble: facts.is_in_trouble && status == Status::Up,
