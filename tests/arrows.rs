@@ -218,7 +218,9 @@ fn the_page_names_no_protocol() {
     for folder in ["netsplit-view/src", "netsplit-web/src"] {
         for (path, text) in sources(&root.join(folder)) {
             let is_general =
-                ["dialog/help/words.rs", "explanation/proof.rs"].iter().any(|it| path.ends_with(it));
+                ["dialog/help/words.rs", "explanation/proof.rs", "tape/mod.rs", "tape/quorums.rs"]
+                    .iter()
+                    .any(|it| path.ends_with(it));
             let named =
                 names.iter().find(|name| names_it(&text, name) && !(is_general && **name == "quorum"));
             assert_eq!(named, None, "in {path}");

@@ -178,6 +178,7 @@ fn examined(seed: u64) -> Option<Result<bool, String>> {
             Origin::Rule(_) => fault.list == "faults",
             Origin::Clock(_) => fault.list == "clocks",
             Origin::Flaw(_) => fault.list == "flaws",
+            Origin::Line(_) => false,
         })
     };
     let causes = Vec::from_iter(faults.iter().filter(is_cause));
@@ -276,7 +277,7 @@ fn a_wall_that_moves_is_one_fault() {
         ],
     }));
     assert_eq!(explanation.causes, Some(vec![Origin::Entry(0)]));
-    assert_eq!(explanation.what_if.unwrap().text, "Without the wall, the request of c1 succeeds.");
+    assert_eq!(explanation.what_if.unwrap().text, "Without the wall, c1's request succeeds.");
 }
 
 #[test]

@@ -212,10 +212,10 @@ fn every_request_of_every_example_is_explained() {
 fn a_withheld_message_is_a_cause_in_a_sequence() {
     let all = of_requests("withheld", "ap 2\nAlice writes tea at S1, reaching nobody\nBob reads at S2");
     let read = all.last().unwrap();
-    assert_tells(read, &["The sequence withholds", "from S1 to S2"]);
+    assert_tells(read, &["tea from S1 does not reach S2"]);
     assert_eq!(read.causes.as_ref().map(Vec::len), Some(1));
     let what_if = &read.what_if.as_ref().unwrap().text;
-    assert_eq!(what_if, "Without withholding the message from S1 to S2, Bob reads tea.");
+    assert_eq!(what_if, "Without the loss of the message from S1 to S2, Bob reads tea.");
 }
 
 #[test]

@@ -19,7 +19,7 @@ use rayon::prelude::{IntoParallelIterator, ParallelIterator};
 use super::finished;
 
 /// The column of an article on a phone of 390 px.
-pub(super) const PHONE: f64 = 358.0;
+pub(crate) const PHONE: f64 = 358.0;
 /// So many lanes must fit it.
 const MOST_LANES: usize = 5;
 

@@ -38,7 +38,7 @@ fn play(text: &str) -> Played {
     sequence::play(&text.replace("; ", "\n")).unwrap_or_else(|mistake| panic!("{mistake}\n{text}"))
 }
 
-fn finished(record: &RunRecord) -> Box<dyn Run> {
+pub(crate) fn finished(record: &RunRecord) -> Box<dyn Run> {
     let mut run = open(record).unwrap();
     run.seek(run.until()).unwrap();
     run

@@ -8,6 +8,7 @@ use netsplit_scenarios::sequence::{self, Draft, LineStatus, link};
 use netsplit_view::figure::Figure;
 use netsplit_view::figure::frame::{after_tap, with_switches_set};
 use netsplit_view::picture::caption::link_in;
+use netsplit_view::sequence::anomalies::inconsistent_answers;
 use roxmltree::Document;
 use serde_json::Value;
 
@@ -130,7 +131,7 @@ fn every_released_picture_reopens_its_figure_and_plays_each_control() {
         };
         assert_eq!(taps(&today), taps(&stored));
         for tap in taps(&stored) {
-            after_tap(&tap, PHONE).unwrap_or_else(|error| panic!("{error}\n{tap}"));
+            after_tap(&tap, PHONE, &inconsistent_answers).unwrap_or_else(|error| panic!("{error}\n{tap}"));
         }
     }
 }

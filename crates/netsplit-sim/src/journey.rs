@@ -2,8 +2,6 @@
 //!
 //! This is the only place that works that out. Questions, diagrams, explanations and exports read it.
 
-use std::collections::BTreeMap;
-
 use crate::event::{Arrival, EventKind, Fate, Loss, Sent};
 use crate::history::Moment;
 use crate::id::{Link, MessageId, Step, WallId};
@@ -65,7 +63,6 @@ impl Journey {
 #[derive(Default)]
 pub struct Journeys {
     all: Vec<Journey>,
-    positions: BTreeMap<MessageId, usize>,
 }
 
 impl Journeys {
@@ -73,30 +70,31 @@ impl Journeys {
     /// position of the message that the step delivers. One that has to wait at its receiver is delivered twice.
     pub fn follow(&mut self, run: &dyn Run, step: Step, wanted: &dyn Fn(&Sent) -> bool) -> Option<usize> {
         let moment = run.moment(step);
-        for sent in run.sent(step).iter().filter(|sent| wanted(sent)) {
-            self.positions.insert(sent.id, self.all.len());
-            self.all.push(Journey::begin(moment, sent));
-        }
+        let sent = run.sent(step).iter().filter(|sent| wanted(sent));
+        self.all.extend(sent.map(|sent| Journey::begin(moment, sent)));
         for changed in run.changed(step) {
             if let Some(position) = self.position(changed.id) {
                 self.all[position].change(moment, changed);
             }
         }
-        let EventKind::Deliver { message, arrival, .. } = run.event(step)?.kind else { return None };
-        let position = self.position(message)?;
+        let event = run.event(step)?;
+        let EventKind::Deliver { message, arrival, .. } = event.kind else { return None };
+        let position = self.position_from(event.cause.unwrap_or_default(), message)?;
         let journey = &mut self.all[position];
         (journey.arrives, journey.ending) = (moment.time, Ending::Arrived(moment, arrival));
         Some(position)
     }
 
-    /// Where a message is among [all](Self::all) of them.
+    /// Where a message is among [all](Self::all) of them. The search begins with the latest.
     pub fn position(&self, id: MessageId) -> Option<usize> {
-        self.positions.get(&id).copied()
+        self.all.iter().rposition(|journey| journey.id == id)
     }
 
-    /// The journey of one message.
-    pub fn get(&self, id: MessageId) -> Option<&Journey> {
-        self.all.get(self.position(id)?)
+    /// The same for a message whose original was sent in this step. An intervention makes a duplicate in a later one.
+    fn position_from(&self, sent: Step, id: MessageId) -> Option<usize> {
+        let first = self.all.partition_point(|journey| journey.sent.step < sent);
+        let mut candidates = self.all[first..].iter().take_while(|it| it.sent.step == sent || id.copy > 0);
+        Some(first + candidates.position(|journey| journey.id == id)?)
     }
 
     /// All of them.

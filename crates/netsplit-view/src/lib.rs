@@ -13,6 +13,7 @@
 //! | [`stage`] | where nodes, links, walls and messages are, what they show, and what they are called |
 //! | [`text`] | events, interventions and conditions in words |
 //! | [`causality`] | causal cones, and where two runs diverge |
+//! | [`tape`] | a stretch of a run as a plain value, from which pictures and explanations are made |
 //! | [`timeline`] | marks, and faults as bands |
 //! | [`history`] | the client history as intervals |
 //! | [`summary`] | whether a run is right, whether it serves, and what was not checked |
@@ -48,6 +49,7 @@ pub mod spacetime;
 pub mod stage;
 pub mod summary;
 pub mod svg;
+pub mod tape;
 pub mod text;
 pub mod timeline;
 pub mod tokens;

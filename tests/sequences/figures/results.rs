@@ -75,8 +75,8 @@ fn the_smaller_side_refuses_and_the_larger_goes_on() {
     expect![[r#"
         Bob reads.
         The wall stops “query” on its way from S3 to S1 and S2. S3 can reach no other server (1 of 3: cannot read or write).
-        S3 has heard from only 1 of the replicas, needs 2, and refuses Bob's request: nothing was stored. Bob is refused.
-        Without the wall, the request of Bob succeeds.
+        S3 has heard from only 1 of the replicas, needs 2, and refuses Bob's request. Bob is refused.
+        Without the wall, Bob reads A.
     "#]].assert_eq(&why(CP, "wall between S2, Read"));
 }
 
@@ -100,9 +100,9 @@ fn a_switch_plays_the_taps_again_and_withheld_messages_stay_withheld() {
     "#]]
     .assert_eq(&told(QUORUMS, "Write, Read, R: 1, R: 3, Crash, Read, Write"));
     expect![[r#"
-        Alice writes B. S1 waits only for S2, and then answers. The sequence withholds B on its way from S1 to S3.
+        Alice writes B. S1 waits only for S2, and then answers. B from S1 does not reach S3.
         Bob reads after that write has finished. S3 answers from its own copy. No server takes part in both requests. So the read is stale: it returns A instead of B.
-        Without withholding the message from S1 to S3, Bob reads B.
+        Without the loss of the message from S1 to S3, Bob reads B.
     "#]].assert_eq(&why(QUORUMS, "Write, Read, R: 1"));
 }
 
@@ -118,11 +118,11 @@ fn a_read_that_goes_back_is_explained_with_the_read_before_it() {
                 offer Carol reads at S3, reaching S2; offer no timeouts";
     expect![[r#"
         Alice writes A. S1 waits only for S2, and then answers.
-        Alice writes B. It has no answer, so this may or may not have taken effect.
-        The sequence withholds B on its way from S1 to S2 and S3. Bob reads. S2 waits only for S1, and then answers. Bob gets B.
-        The sequence withholds “read” on its way from S3 to S1.
+        Alice writes B. Alice has no answer, so this may or may not have taken effect.
+        B from S1 does not reach S2 and S3. Bob reads. S2 waits only for S1, and then answers. Bob gets B.
+        “read” from S3 does not reach S1.
         Carol reads. S3 waits only for S2, and then answers. Carol gets A. Carol's read of x returned A at 0.033 s, though Bob's read of x as B had ended at 0.025 s. This breaks linearizability.
-        Without withholding the message from S1 to S3, Carol reads B.
+        Without the loss of the messages from S1, Carol reads B.
     "#]].assert_eq(&why(text, "Read: Bob, Read: Carol"));
 }
 
@@ -165,12 +165,14 @@ fn a_leader_is_replaced_and_its_entry_discarded() {
         Alice writes B.
         The wall stops “entries” on its way from S1 to S2 and S3. S1 can reach no other server (1 of 3: cannot elect or commit).
         Alice gives up after 1.00 s.
+        Without the wall, Alice's request succeeds.
     "#]]
     .assert_eq(&why(RAFT, "wall between S1, Write"));
     expect![[r#"
         Alice writes B.
-        S1 is down, so the request from Alice is lost. S2 and S3 are enough to go on, but Alice does not turn to them.
-        Alice gives up after 1.00 s.
+        S1 is down, so the request from Alice is lost.
+        S2 and S3 are enough to go on, but Alice does not turn to them. Alice gives up after 1.00 s.
+        Without the crash of S1, Alice's request succeeds.
     "#]]
     .assert_eq(&why(RAFT, "Crash, Write"));
 }

@@ -71,7 +71,12 @@ fn the_alternative_text_keeps_a_hash_that_begins_no_comment() {
     let folder = folder("hash", b"```netsplit\nap 2\n\"In C# here\"\nAl writes C# at S1 # secret\n```\n");
     assert_eq!(built(&folder, "out.md", &[]).code, 0);
     let copy = text(&folder, "out.md");
-    assert!(copy.contains("[In C&#35; here: ap 2; Al writes C&#35; at S1]"), "{copy}");
+    assert!(
+        copy.contains(
+            "[In C&#35; here: The servers are S1 and S2. Al writes C&#35; at S1. C&#35; is on S1 and S2.]"
+        ),
+        "{copy}"
+    );
 }
 
 #[test]
@@ -83,7 +88,7 @@ fn the_picture_of_a_small_figure_carries_it_unless_another_is_asked_for() {
         assert_eq!(built(&folder, "out.md", options).code, 0);
         let picture = text(&folder, "out-1.svg");
         assert_eq!([picture.contains("<figure "), picture.contains("<animate")], [is_packed, is_moving]);
-        assert!(picture.contains(">Try it.</text>"), "{options:?}");
+        assert_eq!(picture.contains(">Try it.</text>"), !is_moving, "a movie has no buttons: {options:?}");
         assert!(!text(&folder, "out.md").contains("offer"), "the alternative text has only the scene");
     }
 }
@@ -103,14 +108,19 @@ fn a_picture_stays_in_its_container_and_apart_from_its_neighbours() {
     ] {
         let folder = folder("containers", notes.as_bytes());
         assert_eq!(built(&folder, "out.md", &[]).code, 0, "{notes}");
-        assert_eq!(text(&folder, "out.md"), expected.replace('@', "![cp 2](./out-1.svg \"Netsplit\")&#32;"));
+        assert_eq!(
+            text(&folder, "out.md"),
+            expected.replace('@', "![The servers are S1 and S2.](./out-1.svg \"Netsplit\")&#32;")
+        );
     }
 }
 
 #[test]
 fn a_document_in_utf16_becomes_one_in_utf8() {
-    let [notes, expected] =
-        ["Größe\n\n```netsplit\ncp Ä B\n```\n", "Größe\n\n![cp Ä B](./out-1.svg \"Netsplit\")&#32;\n"];
+    let [notes, expected] = [
+        "Größe\n\n```netsplit\ncp Ä B\n```\n",
+        "Größe\n\n![The servers are Ä and B.](./out-1.svg \"Netsplit\")&#32;\n",
+    ];
     let encodings: [fn(&str) -> Vec<u8>; 3] = [
         |text| text.as_bytes().to_vec(),
         |text| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect(),

@@ -26,7 +26,7 @@ fn drawn(test: &str, name: &str, document: &str, options: &[&str]) -> (Called, O
     (called, folder.join("built").exists().then(|| fs::read_to_string(copy).unwrap()))
 }
 
-const IMAGE: &str = "![cp 2](./out-1.svg \"Netsplit\")&#32;";
+const IMAGE: &str = "![The servers are S1 and S2.](./out-1.svg \"Netsplit\")&#32;";
 
 #[test]
 fn a_fence_is_checked_and_drawn_in_the_containers_of_every_dialect() {
@@ -145,7 +145,7 @@ fn a_fence_beyond_reach_fails_at_its_line_and_nothing_is_written() {
 
 #[test]
 fn a_picture_keeps_the_id_and_the_caption_of_its_fence() {
-    let figure = "```{figure} ./out-1.svg\n---\nname: \"fig-vote\"\nalt: \"cp 2\"\n---\n\nAn *election*\n```";
+    let figure = "```{figure} ./out-1.svg\n---\nname: \"fig-vote\"\nalt: \"The servers are S1 and S2.\"\n---\n\nAn *election*\n```";
     for (name, opening, expected) in [
         ("in.md", "{code-block} netsplit\n:name: fig-vote\n:caption: An *election*", figure),
         ("in.md", "{code-block} netsplit\n---\ncaption: \"An *election*\"\nname: fig-vote\n---", figure),

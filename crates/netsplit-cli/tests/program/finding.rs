@@ -196,7 +196,7 @@ fn the_story_of_a_history_has_its_operations_and_the_proof() {
     let script = r#"fn start() {}
         fn on_request(r) { if r.op == "write" { this[`${r.key}`] = r.value; refuse(r); } else { reply(r, this[`${r.key}`]); } }"#;
     let called = netsplit(&["find", &file_with("refused-write.rhai", script)]);
-    for part in ["It is told that this has failed.", "is marked as failed"] {
+    for part in ["c1 is told that this has failed.", "is marked as failed"] {
         assert!(called.out.contains(part), "{part}: {called:?}");
     }
 }

@@ -21,7 +21,7 @@ fn copy(name: &str, beside: &str, opening: &str, prose: &str) -> String {
 
 #[test]
 fn quarto_gets_an_alternative_text_and_a_figure_that_it_numbers() {
-    let image = r#"[![](./q-1.svg "Netsplit"){fig-alt="cp 2"}](LINK)"#;
+    let image = r#"[![](./q-1.svg "Netsplit"){fig-alt="The servers are S1 and S2."}](LINK)"#;
     for (name, beside, prose) in
         [("q.qmd", "none", ""), ("q.md", "_quarto.yml", ""), ("q.md", "none", "See @lst-vote.")]
     {
@@ -34,7 +34,7 @@ fn quarto_gets_an_alternative_text_and_a_figure_that_it_numbers() {
 #[test]
 fn only_sphinx_gets_the_option_that_mystmd_lacks() {
     let figure = |beside| copy("m.md", beside, "{code-block} netsplit\n:caption: A vote", "");
-    let start = "```{figure} ./m-1.svg\n---\nalt: \"cp 2\"\n";
+    let start = "```{figure} ./m-1.svg\n---\nalt: \"The servers are S1 and S2.\"\n";
     assert_eq!(figure("conf.py").trim(), format!("{start}target: \"LINK\"\n---\n\nA vote\n```"));
     for beside in ["myst.yml", "none"] {
         assert_eq!(figure(beside).trim(), format!("{start}---\n\nA vote\n\n[Open in Netsplit](LINK)\n```"));

@@ -11,7 +11,7 @@ use crate::walk::{Walk, place};
 /// The outcomes of all messages sent up to the cursor.
 #[derive(Default)]
 pub(super) struct Endings {
-    journeys: Journeys,
+    all: BTreeMap<MessageId, Ending>,
     /// The steps at which each participant sent, received or did something notable.
     busy: BTreeMap<NodeId, BTreeSet<Step>>,
 }
@@ -19,19 +19,21 @@ pub(super) struct Endings {
 impl Endings {
     pub(super) fn behind(run: &dyn Run) -> Result<Self, Stopped> {
         let mut endings = Self::default();
+        let mut journeys = Journeys::default();
         let mut walk = Walk::behind(run)?;
         while let Some(event) = walk.advance()? {
-            endings.journeys.follow(walk.run(), event.step, &|_| true);
+            journeys.follow(walk.run(), event.step, &|_| true);
             let senders = walk.run().sent(event.step).iter().map(|sent| sent.id.link.from);
             for id in senders.chain(place(walk.run(), &event)) {
                 endings.busy.entry(id).or_default().insert(event.step);
             }
         }
+        endings.all.extend(journeys.all().iter().map(|journey| (journey.id, journey.ending)));
         Ok(endings)
     }
 
     pub(super) fn of(&self, id: MessageId) -> Option<Ending> {
-        Some(self.journeys.get(id)?.ending)
+        self.all.get(&id).copied()
     }
 
     /// Returns whether the sender did something else between sending the message and its arrival.

@@ -141,6 +141,20 @@ impl Properties<Scripted> for ScriptProperties {
     }
 }
 
+/// The first property that is false of the servers' state, whether or not it was violated before.
+pub(super) fn broken(world: &World<Scripted>, memory: Data) -> Option<Note> {
+    let (config, mut memory) = (world.config(), Rc::new(memory));
+    let script = &config.script;
+    let scene = Rc::new(scene::of(world, Rc::new(scene::event(script, "none", NodeId::server(0)))));
+    let mut properties =
+        script.names().properties.iter().enumerate().filter(|(_, it)| !is_exempt(config, it));
+    properties.find_map(|(index, _)| match script.check(index, &scene, &mut memory) {
+        Ok(Finding::Holds | Finding::NotChecked(_) | Finding::NotYet(_)) => None,
+        Ok(finding) => Some(explain(script, index, finding)),
+        Err(error) => Some(Note::new(rules::PROPERTY_ERROR, [note::text(&error.to_string())])),
+    })
+}
+
 impl ScriptProperties {
     /// Whether a property that has been false since this time may be in one of its usual lapses. Soon after a fault,
     /// it may as well be stuck.

@@ -14,7 +14,7 @@ use netsplit_sim::id::MessageId;
 use netsplit_sim::random::{Draw, Purpose, Stream};
 
 use super::about::{self, Declared, list, rules};
-use super::properties::explain;
+use super::properties::{self, explain};
 use super::server::said;
 use super::shown::ROLE;
 use super::{Config, Message, OF_CLIENTS, Scripted, store};
@@ -137,6 +137,10 @@ impl ScriptState for State<'_> {
         });
         let notes = sentences.chain(script.take_refusal().map(|reason| explain(script, 0, reason))).collect();
         if is_yes { Trial::Yes(notes) } else { Trial::No(notes) }
+    }
+
+    fn broken_property(&self) -> Option<Note> {
+        properties::broken(self.world, self.memory.clone())
     }
 
     fn has_refused(&self, server: NodeId) -> bool {

@@ -64,15 +64,15 @@ impl Copies {
     /// Brings the copies up to the cursor. Returns whether one has come or gone.
     pub fn follow(&mut self, run: &dyn Run) -> bool {
         let mut has_changed = false;
-        let replicas =
-            run.facts().shows_replicas().then(|| run.replicas().remove(&self.write.key).unwrap_or_default());
+        let replicas = run.facts().shows_replicas().then(|| run.replicas());
         // A crashed server may still have its copy on its disk.
         for server in run.topology().servers().filter(|server| run.status(*server) != Status::Crashed) {
             let known = self.all.iter().position(|copy| copy.server == server && copy.destroyed.is_none());
             let holding = match &replicas {
                 _ if known.is_some_and(|known| self.all[known].is_final) => continue,
                 Some(replicas) => {
-                    let mut held = replicas.get(&server).into_iter().flatten();
+                    let mut held =
+                        replicas.get(&self.write.key).and_then(|all| all.get(&server)).into_iter().flatten();
                     if held.any(|it| Value::Number(*it) == self.write.value) {
                         Holding::Open
                     } else {

@@ -2,7 +2,7 @@
 
 use netsplit_checkers::search::{Budget, Search};
 use netsplit_checkers::verdict::{Consistency, Verdict};
-use netsplit_sim::history::{Moment, OpRow, Operation};
+use netsplit_sim::history::{Moment, OpRow, Operation, Outcome};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
@@ -17,23 +17,26 @@ const CHECKED_AT_ONCE: u64 = 500;
 /// Begins the check of a history. Only an inconsistency needs one, so other callers need not download the checkers.
 pub type Checker = fn(&ClientHistory, Consistency, Budget) -> Box<dyn Search>;
 
-/// One attempt of a client. Its step and its row differ from run to run, but what it asks and when do not.
+/// One attempt of a client. Its step and its row differ from run to run, but what it asks and when do not. In a sequence,
+/// only the order of the requests stays, because a line's time and its unnamed client depend on the lines above it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Request {
-    /// Who asks.
-    pub client: NodeId,
-    /// For what.
+    /// What it asks for.
     pub operation: Operation,
-    wanted: SimTime,
+    /// Who has wanted that, and when.
+    origin: Option<(NodeId, SimTime)>,
     /// The number of equal requests before it, as when it is a retry.
     attempt: usize,
+    /// In a sequence, whether it was refused. Its reader is told why it was refused, or why it got no answer.
+    is_refused: Option<bool>,
 }
 
 impl Request {
     /// That of a row of a run's history.
     pub fn of(run: &dyn Run, row: &OpRow) -> Self {
-        let first =
-            Self { client: row.client, operation: row.operation, wanted: wanted(run, row), attempt: 0 };
+        let origin = run.extension().sequence.is_none().then(|| (row.client, wanted(run, row)));
+        let is_refused = origin.is_none().then(|| is_refused(run, row));
+        let first = Self { operation: row.operation, origin, attempt: 0, is_refused };
         let attempt = first.attempts(run).take_while(|it| it.invoked < row.invoked).count();
         Self { attempt, ..first }
     }
@@ -43,11 +46,23 @@ impl Request {
         self.attempts(run).nth(self.attempt)
     }
 
+    /// Whether a run has sent it, and has not served it.
+    pub fn fails_in(self, run: &dyn Run) -> bool {
+        let is_alike =
+            |row: &&OpRow| self.is_refused.is_none_or(|was_refused| was_refused == is_refused(run, row));
+        self.find(run).filter(is_alike).is_some_and(|row| served_after(run, row).is_none())
+    }
+
     fn attempts(self, run: &dyn Run) -> impl Iterator<Item = &OpRow> {
         run.history().iter().filter(move |row| {
-            (row.client, row.operation) == (self.client, self.operation) && wanted(run, row) == self.wanted
+            row.operation == self.operation
+                && self.origin.is_none_or(|it| it == (row.client, wanted(run, row)))
         })
     }
+}
+
+fn is_refused(run: &dyn Run, row: &OpRow) -> bool {
+    matches!(row.returned_by(run.step()), Some((_, Outcome::Fail)))
 }
 
 /// When a request arrived at its client, which may have been busy then.
@@ -114,7 +129,7 @@ impl Failure {
             Self::Stale(_) => row.is_some_and(|row| missed_write(run, row).is_some()),
             Self::Lost(_) => Writes::of(run).lost().any(|(lost, _)| is_it(lost)),
             Self::Conflict(_) => Writes::of(run).gone().any(|(gone, _)| is_it(gone)),
-            Self::Unserved(_) => row.is_some_and(|row| served_after(run, row).is_none()),
+            Self::Unserved(request) => request.fails_in(run),
             Self::Late(_, limit) => {
                 row.is_some_and(|row| served_after(run, row).is_none_or(|took| took > *limit))
             }

@@ -13,6 +13,7 @@ mod replays;
 mod suspects;
 
 use netsplit_sim::run::Run;
+use netsplit_sim::time::SimTime;
 
 use crate::document::Scenario;
 use crate::document::run_record::RunRecord;
@@ -20,6 +21,16 @@ pub use failure::{Checker, Failure, Request, served_after, wanted};
 pub use reduction::{Reduction, chunks};
 use replays::Replays;
 pub use suspects::{Origin, Suspect, suspects};
+
+/// The text that a run was played from. Its fault schedule depends on the faults, so a replay must begin with that text:
+/// a message that a wall has stopped, for example, would otherwise have been withheld.
+pub trait Source {
+    /// The suspects of its run up to a time, as its author has written them.
+    fn written(&self, suspects: Vec<Suspect>, until: SimTime) -> Vec<Suspect>;
+    /// The run of the text up to a time, with the parameters of a scenario and without these suspects. `None` if it cannot
+    /// be played so.
+    fn without(&self, removed: &[&Suspect], scenario: &Scenario, until: SimTime) -> Option<RunRecord>;
+}
 
 /// What replays have shown about a failure.
 pub struct Diagnosis {
@@ -59,13 +70,17 @@ pub enum Unchecked {
 pub async fn diagnose(
     run: &dyn Run,
     scenario: &Scenario,
+    source: Option<&dyn Source>,
     failure: &Failure,
     checker: Option<Checker>,
     is_preferred: &dyn Fn(&Suspect) -> bool,
     progress: &dyn Fn(f64),
 ) -> Result<Diagnosis, Unchecked> {
-    let all = suspects(run, scenario, failure.moment(run).step);
-    let mut replays = Replays::new(run, scenario, failure, checker, &all, progress)?;
+    let mut all = suspects(run, scenario, failure.moment(run).step);
+    if let Some(source) = source {
+        all = source.written(all, failure.moment(run).time);
+    }
+    let mut replays = Replays::new(run, scenario, source, failure, checker, &all, progress)?;
     let mut kept = Vec::from_iter(0..all.len());
     if !replays.fails_with(&kept).await? {
         return Err(Unchecked::NotReproduced);

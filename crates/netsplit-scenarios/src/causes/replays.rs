@@ -1,6 +1,5 @@
 //! A run again, with the same requests and fewer faults.
 
-use super::Checker;
 use netsplit_sim::history::Operation;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::Intervention;
@@ -10,7 +9,7 @@ use netsplit_sim::workload::Workload;
 
 use super::failure::{Failure, wanted};
 use super::suspects::{Origin, Suspect, is_removable};
-use super::{Counterfactual, Unchecked};
+use super::{Checker, Counterfactual, Source, Unchecked};
 use crate::document::Scenario;
 use crate::document::run_record::RunRecord;
 use crate::open::open_read;
@@ -27,6 +26,7 @@ const GRACE: SimDuration = SimDuration::from_secs(5);
 
 pub(super) struct Replays<'a> {
     original: &'a dyn Run,
+    source: Option<&'a dyn Source>,
     failure: &'a Failure,
     checker: Option<Checker>,
     suspects: &'a [Suspect],
@@ -43,6 +43,7 @@ impl<'a> Replays<'a> {
     pub(super) fn new(
         original: &'a dyn Run,
         scenario: &Scenario,
+        text: Option<&'a dyn Source>,
         failure: &'a Failure,
         checker: Option<Checker>,
         suspects: &'a [Suspect],
@@ -65,6 +66,7 @@ impl<'a> Replays<'a> {
             failure.event(original).map_or(original.now(), |it| (it.time + GRACE).min(original.until()));
         Ok(Self {
             original,
+            source: text,
             failure,
             checker,
             suspects,
@@ -81,26 +83,34 @@ impl<'a> Replays<'a> {
         if let Some((_, fails)) = self.tried.iter().find(|(tried, _)| tried == kept) {
             return Ok(*fails);
         }
-        let run = self.play(&self.record(kept)).await?;
-        let fails = self.failure.is_in(&*run, self.checker).await?;
+        let fails = match self.record(&self.scenario, kept) {
+            Some(record) => self.failure.is_in(&*self.play(&record).await?, self.checker).await?,
+            None => false,
+        };
         self.tried.push((kept.to_vec(), fails));
         (self.progress)((self.tried.len() as f64 / (2 * self.suspects.len() + 2) as f64).min(1.0));
         Ok(fails)
     }
 
-    /// The first of these suspects without which the whole run does not fail.
+    /// The first of these suspects without which the whole run does not fail. It is an error if there is none, and the
+    /// text cannot be played without one of them.
     pub(super) async fn without_one_of(
         &mut self,
         causes: &[usize],
     ) -> Result<Option<Counterfactual>, Unchecked> {
+        let mut otherwise = Ok(None);
         for cause in causes {
-            let record = self.record(&Vec::from_iter((0..self.suspects.len()).filter(|it| it != cause)));
+            let others = Vec::from_iter((0..self.suspects.len()).filter(|it| it != cause));
+            let Some(record) = self.record(&self.scenario, &others) else {
+                otherwise = Err(Unchecked::NotReproduced);
+                continue;
+            };
             let run = self.play(&record).await?;
             if !self.failure.is_in(&*run, self.checker).await? {
                 return Ok(Some(Counterfactual { cause: self.suspects[*cause].clone(), record, run }));
             }
         }
-        Ok(None)
+        otherwise
     }
 
     /// The parameters whose default value prevents the failure of the run without faults.
@@ -108,15 +118,13 @@ impl<'a> Replays<'a> {
         let mut names = Vec::new();
         let code = source::param(&self.scenario);
         for param in self.original.about().params.iter().filter(|param| Some(param.name) != code) {
-            let (mut record, default) = (self.record(&[]), param.kind.default());
-            if record
-                .scenario
+            let mut scenario = self.scenario.clone();
+            let default = param.kind.default();
+            let is_set = scenario
                 .params
                 .insert(param.name.to_owned(), default.clone())
-                .is_none_or(|it| it == default)
-            {
-                continue;
-            }
+                .is_some_and(|it| it != default);
+            let Some(record) = is_set.then(|| self.record(&scenario, &[])).flatten() else { continue };
             match self.play(&record).await {
                 Ok(run) => {
                     names.extend((!self.failure.is_in(&*run, self.checker).await?).then_some(param.name));
@@ -129,10 +137,15 @@ impl<'a> Replays<'a> {
         Ok(names)
     }
 
-    fn record(&self, kept: &[usize]) -> RunRecord {
+    fn record(&self, scenario: &Scenario, kept: &[usize]) -> Option<RunRecord> {
+        if let Some(source) = self.source {
+            let removed = (0..).zip(self.suspects).filter(|(position, _)| !kept.contains(position));
+            let removed = Vec::from_iter(removed.map(|(_, suspect)| suspect));
+            return source.without(&removed, scenario, self.failure.moment(self.original).time);
+        }
         let kept = || kept.iter().map(|position| &self.suspects[*position]);
         let has = |origin: Origin| kept().any(|it| it.origin == origin);
-        let mut scenario = self.scenario.clone();
+        let mut scenario = scenario.clone();
         scenario.flaws.retain(|name| has(Origin::Flaw(name.clone())));
         let (mut clocks, mut rules) = (0.., 0..);
         scenario.clocks.retain(|_| clocks.next().map(Origin::Clock).is_some_and(has));
@@ -142,12 +155,17 @@ impl<'a> Replays<'a> {
                 && (!is_removable(self.original, &it.what)
                     || kept().any(|fault| fault.entries.contains(entry)))
         });
-        RunRecord { scenario, script: own.map(|(_, it)| it.clone().into()).collect(), expect: Vec::new() }
+        Some(RunRecord {
+            scenario,
+            script: own.map(|(_, it)| it.clone().into()).collect(),
+            expect: Vec::new(),
+        })
     }
 
     async fn play(&mut self, record: &RunRecord) -> Result<Box<dyn Run>, Unchecked> {
         let mut run = open_read(record).map_err(|_| Unchecked::NotReproduced)?;
-        while run.run_until(self.end, AT_ONCE).map_err(|_| Unchecked::TooLong)? == Progress::Underway {
+        let end = if self.source.is_some() { run.until() } else { self.end };
+        while run.run_until(end, AT_ONCE).map_err(|_| Unchecked::TooLong)? == Progress::Underway {
             self.steps_left = self.steps_left.checked_sub(AT_ONCE.into()).ok_or(Unchecked::TooLong)?;
             pause().await;
         }

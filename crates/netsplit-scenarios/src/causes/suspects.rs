@@ -19,10 +19,13 @@ pub enum Origin {
     Clock(usize),
     /// The name of a flaw.
     Flaw(String),
+    /// The number of a sequence's line that leaves servers out. Its entries are the messages that it has withheld, and
+    /// there are none if other faults have stopped them first.
+    Line(usize),
 }
 
 impl Origin {
-    /// The JSON pointer into a record's document. A flaw has its name instead.
+    /// The JSON pointer into a record's document. A flaw has its name instead, and a line its number.
     pub fn pointer(&self, record: &RunRecord) -> Option<String> {
         Some(match *self {
             Self::Entry(number) => {
@@ -31,7 +34,7 @@ impl Origin {
             }
             Self::Rule(position) => format!("/faults/{position}"),
             Self::Clock(position) => format!("/clocks/{position}"),
-            Self::Flaw(_) => return None,
+            Self::Flaw(_) | Self::Line(_) => return None,
         })
     }
 }

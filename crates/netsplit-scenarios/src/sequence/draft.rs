@@ -368,7 +368,7 @@ impl Draft {
         play(&self.plan_up_to(step)).map(record::released)
     }
 
-    fn plan_up_to(&self, step: usize) -> Plan {
+    pub(super) fn plan_up_to(&self, step: usize) -> Plan {
         let mut plan = self.plan.clone();
         plan.lines.truncate(step);
         plan

@@ -9,6 +9,7 @@
 //! | a text that is being written, played up to its mistake | `draft` |
 //! | plain messages and typed histories, which no protocol plays | [`transcript`] |
 //! | a figure without its answers, and a text without its comments | `question`, `comments` |
+//! | a text without some of its faults, for an explanation | `without` |
 //! | the script of a system, its constants and its errors | [`code`] |
 //! | lines for what somebody points at | [`menus`], with `own_menus` for a script's actions |
 //! | what a figure lets its reader do, and the text after each tap | [`offers`], [`taps`] |
@@ -40,6 +41,7 @@ mod read;
 mod record;
 pub mod taps;
 pub mod transcript;
+mod without;
 
 use std::ops::Range;
 

@@ -8,6 +8,7 @@ use netsplit_words::say;
 use super::Draft;
 use super::forms::Kind;
 use super::offers::{Button, HANDOVER, Offers, Switch, setting};
+use super::read::clean;
 use super::read::names::position;
 use crate::registry::textbooks;
 
@@ -52,7 +53,7 @@ impl Draft {
 
     /// Whether its settings say how many answers a read and a write need.
     pub fn counts_answers(&self) -> bool {
-        textbooks::of_text(self.text()).is_some_and(|textbook| textbook.quorums.is_some())
+        textbooks::of_text(&clean(self.text())).is_some_and(|textbook| textbook.quorums.is_some())
     }
 
     /// The server above which a client stands: that of its first button, or else the first that it asks.

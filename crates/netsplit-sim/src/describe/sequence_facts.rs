@@ -157,6 +157,8 @@ pub enum FieldValue {
 pub trait ScriptState {
     /// Runs one of the script's own lines on copies, with an argument for each parameter.
     fn trial(&self, line: &OwnLine, server: NodeId, arguments: &[String]) -> Trial;
+    /// Why the servers' state breaks a safety property, if it does. The run reports only the first violation of each.
+    fn broken_property(&self) -> Option<Note>;
     /// Whether the last handler of this server has found its line impossible.
     fn has_refused(&self, server: NodeId) -> bool;
     /// A field of a server, or of its disk if it is down.

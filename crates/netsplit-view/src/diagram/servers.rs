@@ -3,10 +3,10 @@
 use netsplit_sim::clock::LocalTime;
 use netsplit_sim::describe::sequence_facts::Clocks;
 use netsplit_sim::describe::state_facts::{EntryKind, LaneMarks, ServerFacts, StateDetail};
-use netsplit_sim::describe::{LogCell, NodeView, Window, shown_key, shown_value};
+use netsplit_sim::describe::{LogCell, shown_key, shown_value};
 use netsplit_sim::history::Operation;
-use netsplit_sim::id::NodeId;
-use netsplit_sim::run::Run;
+use netsplit_sim::run::{Run, Status};
+use netsplit_sim::time::SimTime;
 use netsplit_words::say;
 
 use super::answers;
@@ -15,23 +15,16 @@ use super::{clocks, marks};
 use crate::format;
 use crate::stage::held_values::ValueColours;
 use crate::stage::logs;
+use crate::tape::snapshots::{END_OF_LOG, ServerState, by_key};
 
 /// A box has so many entries of a log. One more fits in the place of the cell that stands for the others.
-const LAST_ENTRIES: u64 = 3;
+const LAST_ENTRIES: u64 = END_OF_LOG.width - 1;
 /// The classes that give a cell the colours of held values on the stage.
 const VALUE_COLOURS: [&str; 4] = ["epoch-b", "epoch-a", "epoch-c", "epoch-d"];
-
-/// How much of a log a box shows.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Detail {
-    End,
-    WholeLog,
-}
 
 /// What a replica holds under one key.
 #[derive(PartialEq)]
 struct Held {
-    key: u32,
     values: Vec<i64>,
     version: Option<u64>,
     timestamp: Option<LocalTime>,
@@ -44,7 +37,7 @@ pub(crate) struct Shown {
     epoch: Option<u64>,
     entries: Vec<LogCell>,
     settled: u64,
-    values: Vec<Held>,
+    values: Vec<(u32, Held)>,
     details: Vec<StateDetail>,
     marks: LaneMarks,
     /// Whether it has restarted since its values were last shown. Then one that is gone was lost, and not deleted.
@@ -52,16 +45,15 @@ pub(crate) struct Shown {
 }
 
 impl Shown {
-    pub(crate) fn at_start(run: &dyn Run, server: NodeId) -> Self {
-        let view = run.node(server);
+    pub(crate) fn at_start(run: &dyn Run, state: &ServerState) -> Self {
         // A script may begin with a leader, which a reader must be told.
-        let role = if is_script(run) && run.facts().is_leader(view.role) { u16::MAX } else { view.role };
-        Self { role, details: run.state_facts().server(server, &view).details, ..Self::default() }
+        let role = if is_script(run) && run.facts().is_leader(state.role) { u16::MAX } else { state.role };
+        Self { role, details: state.facts.details.clone(), ..Self::default() }
     }
 
     /// A lane that begins in the middle of a run. Its first boxes have its log, its values and a role that matters.
-    pub(crate) fn before_excerpt(run: &dyn Run, server: NodeId) -> Self {
-        let mut shown = Self::at_start(run, server);
+    pub(crate) fn before_excerpt(run: &dyn Run, state: &ServerState) -> Self {
+        let mut shown = Self::at_start(run, state);
         if run.facts().is_leader(shown.role) || run.facts().is_candidate(shown.role) {
             shown.role = u16::MAX;
         }
@@ -78,58 +70,53 @@ impl Shown {
     }
 
     /// That a restart ends a role goes without saying, except in a script.
-    pub(crate) fn restart(&mut self, run: &dyn Run, server: NodeId) {
+    pub(crate) fn restart(&mut self, run: &dyn Run, state: &ServerState) {
         if !is_script(run) {
-            self.role = run.node(server).role;
+            self.role = state.role;
         }
         self.has_restarted = true;
     }
 
-    /// The boxes and the marks for what has changed at a server that is not down.
+    /// The boxes and the marks for what has changed at a server. One that is down has none.
     pub(crate) fn update(
         &mut self,
         run: &dyn Run,
-        server: NodeId,
+        state: &ServerState,
         colours: &ValueColours,
-        detail: Detail,
     ) -> Vec<Change> {
-        let window = if detail == Detail::WholeLog {
-            Window::ALL
-        } else {
-            Window { first: None, width: LAST_ENTRIES + 1 }
-        };
-        let view = run.node_in(server, window);
-        let facts = run.state_facts().server(server, &view);
-        let mut boxes = if is_script(run) {
-            vec![self.role(run, &view, &facts), self.values(run, server, &facts, colours)]
+        let mut boxes = if state.status == Status::Crashed {
+            return Vec::new();
+        } else if is_script(run) {
+            vec![self.role(run, state), self.values(run, state, colours)]
         } else if run.facts().shows_replicas() {
             // The roles of a store only say who coordinates, which its arrows show.
-            vec![self.values(run, server, &facts, colours)]
+            vec![self.values(run, state, colours)]
         } else {
-            vec![self.role(run, &view, &facts), self.log(run, &view, &facts, detail)]
+            vec![self.role(run, state), self.log(run, state)]
         };
-        boxes.push(self.details(facts.details));
-        let [before, after] = marks::changes(&self.marks, &facts.marks);
-        self.marks = facts.marks;
+        boxes.push(self.details(&state.facts.details));
+        let [before, after] = marks::changes(&self.marks, &state.facts.marks);
+        self.marks.clone_from(&state.facts.marks);
         before.into_iter().chain(boxes.into_iter().flatten()).chain(after).collect()
     }
 
-    fn details(&mut self, now: Vec<StateDetail>) -> Option<Change> {
+    fn details(&mut self, now: &[StateDetail]) -> Option<Change> {
         let new = now.iter().filter(|detail| !self.details.contains(detail));
         let cells = Vec::from_iter(new.map(|detail| Cell { label: detail.text.clone(), ..Cell::default() }));
-        self.details = now;
+        self.details = now.to_vec();
         (!cells.is_empty()).then_some(Change::Shows(Aspect::Details, cells))
     }
 
-    fn role(&mut self, run: &dyn Run, view: &NodeView, facts: &ServerFacts) -> Option<Change> {
-        let is_candidate = run.facts().is_candidate(view.role) && !is_script(run);
-        let has_authority = is_candidate || run.facts().is_leader(view.role);
-        let has_changed = view.role != self.role || has_authority && facts.epoch != self.epoch;
-        (self.role, self.epoch) = (view.role, facts.epoch);
+    fn role(&mut self, run: &dyn Run, state: &ServerState) -> Option<Change> {
+        let facts = &state.facts;
+        let is_candidate = run.facts().is_candidate(state.role) && !is_script(run);
+        let has_authority = is_candidate || run.facts().is_leader(state.role);
+        let has_changed = state.role != self.role || has_authority && facts.epoch != self.epoch;
+        (self.role, self.epoch) = (state.role, facts.epoch);
         if !has_changed {
             return None;
         }
-        let role = run.about().roles[usize::from(view.role)].name;
+        let role = run.about().roles[usize::from(state.role)].name;
         let owner =
             facts.ballots.as_ref().and_then(|it| it.owner).map(|owner| format!("/{}", run.name_of(owner)));
         let label = match epoch_name(run).zip(facts.epoch.filter(|epoch| *epoch > 0)) {
@@ -141,14 +128,14 @@ impl Shown {
         Some(Change::Shows(if is_candidate { Aspect::Candidacy } else { Aspect::Role }, vec![cell]))
     }
 
-    fn log(&mut self, run: &dyn Run, view: &NodeView, facts: &ServerFacts, detail: Detail) -> Option<Change> {
-        let log = view.logs().next()?;
+    fn log(&mut self, run: &dyn Run, log: &ServerState) -> Option<Change> {
+        let facts = &log.facts;
         let has_changed = !is_same_end(&self.entries, &log.entries);
         let has_committed = log.settled > self.settled;
         self.entries.clone_from(&log.entries);
         self.settled = log.settled;
         if has_changed {
-            return Some(Change::Shows(Aspect::Log, log_cells(run, &log.entries, facts, detail)));
+            return Some(Change::Shows(Aspect::Log, log_cells(run, &log.entries, facts)));
         }
         if !has_committed {
             return None;
@@ -162,31 +149,19 @@ impl Shown {
         Some(Change::Shows(Aspect::Commit, vec![Cell { label, colour, ..Cell::default() }]))
     }
 
-    fn values(
-        &mut self,
-        run: &dyn Run,
-        server: NodeId,
-        facts: &ServerFacts,
-        colours: &ValueColours,
-    ) -> Option<Change> {
-        let mut now = Held::all(run, server, facts);
-        now.retain(|held| !held.values.is_empty());
+    fn values(&mut self, run: &dyn Run, state: &ServerState, colours: &ValueColours) -> Option<Change> {
+        let held = state.values.iter().filter(|(_, values)| !values.is_empty());
+        let now = held.filter_map(|(key, _)| Some((*key, Held::of(state, *key)?))).collect();
         let before = std::mem::replace(&mut self.values, now);
-        let is_gone = |old: &&Held| by_key(&self.values, old.key, |it| it.key).is_none();
         let fate =
             if self.has_restarted || !run.facts().has_deletes() { say!("nothing") } else { say!("deleted") };
-        let gone = before.iter().filter(is_gone).map(|old| keyed_cell(run, old.key, fate.to_owned()));
-        let is_new = |held: &&Held| by_key(&before, held.key, |it| it.key) != Some(held);
-        let new = self.values.iter().filter(is_new).map(|held| held.cell(run, colours));
-        let cells = Vec::from_iter(gone.chain(new));
+        let gone = before.iter().filter(|(key, _)| by_key(&self.values, *key).is_none());
+        let gone = gone.map(|(key, _)| keyed_cell(run, *key, fate.to_owned()));
+        let new = self.values.iter().filter(|(key, held)| by_key(&before, *key) != Some(held));
+        let cells = Vec::from_iter(gone.chain(new.map(|(key, held)| held.cell(run, *key, colours))));
         self.has_restarted = false;
         (!cells.is_empty()).then_some(Change::Shows(Aspect::Values, cells))
     }
-}
-
-/// Finds an item in a list that is sorted by key. A scan would make a diagram with many keys cubic.
-fn by_key<T>(items: &[T], key: u32, key_of: fn(&T) -> u32) -> Option<&T> {
-    items.get(items.binary_search_by_key(&key, key_of).ok()?)
 }
 
 pub(crate) fn is_script(run: &dyn Run) -> bool {
@@ -207,10 +182,11 @@ fn is_same_end(before: &[LogCell], now: &[LogCell]) -> bool {
     before.is_empty() == now.is_empty() && before.iter().rev().zip(now.iter().rev()).all(is_same)
 }
 
-fn log_cells(run: &dyn Run, entries: &[LogCell], facts: &ServerFacts, detail: Detail) -> Vec<Cell> {
+/// A log that is given whole is shown whole.
+fn log_cells(run: &dyn Run, entries: &[LogCell], facts: &ServerFacts) -> Vec<Cell> {
     let plain = |label| Cell { label, ..Cell::default() };
     let Some(last) = entries.last() else { return vec![plain(say!("empty").to_owned())] };
-    let is_short = detail == Detail::WholeLog || last.index <= LAST_ENTRIES + 1;
+    let is_short = entries.len() as u64 > END_OF_LOG.width || last.index <= END_OF_LOG.width;
     let shown = entries.iter().filter(|entry| is_short || entry.index + LAST_ENTRIES > last.index);
     let mut next = 1;
     let mut cells = Vec::new();
@@ -244,52 +220,51 @@ fn entry_cell(run: &dyn Run, entry: &LogCell, facts: &ServerFacts) -> Cell {
 }
 
 /// The box of a replica that takes a read. Its own value counts, although no message carries it.
-pub(crate) fn own_value(run: &dyn Run, server: NodeId, key: u32, colours: &ValueColours) -> Option<Change> {
-    let facts = run.state_facts().server(server, &run.node(server));
-    let held = Held::all(run, server, &facts).into_iter().find(|held| held.key == key)?;
-    Some(Change::Shows(Aspect::Values, vec![held.cell(run, colours)]))
+pub(crate) fn own_value(
+    run: &dyn Run,
+    state: &ServerState,
+    key: u32,
+    colours: &ValueColours,
+) -> Option<Change> {
+    Some(Change::Shows(Aspect::Values, vec![Held::of(state, key)?.cell(run, key, colours)]))
 }
 
 /// The box of what a server holds under a key, also if that is nothing.
-pub(crate) fn value(run: &dyn Run, server: NodeId, key: u32, colours: &ValueColours) -> Change {
+pub(crate) fn value(run: &dyn Run, state: &ServerState, key: u32, colours: &ValueColours) -> Change {
     let nothing = || Change::Shows(Aspect::Values, vec![keyed_cell(run, key, say!("nothing").to_owned())]);
-    own_value(run, server, key, colours).unwrap_or_else(nothing)
+    own_value(run, state, key, colours).unwrap_or_else(nothing)
 }
 
 /// The box of a write that a server stamps and at once discards, because it holds a later timestamp. No message may
 /// ever carry that write.
-pub(crate) fn outdated_write(run: &dyn Run, server: NodeId, write: &Operation) -> Option<Change> {
+pub(crate) fn outdated_write(
+    run: &dyn Run,
+    state: &ServerState,
+    write: &Operation,
+    at: SimTime,
+) -> Option<Change> {
     if run.facts().sequences().clocks != Clocks::OfServers || !clocks::are_set(run) {
         return None;
     }
-    let facts = run.state_facts().server(server, &run.node(server));
-    let (_, held) = by_key(&facts.timestamps, write.key, |it| it.0)?;
-    let (now, _) = run.clock(server);
+    let held = by_key(&state.facts.timestamps, write.key)?;
+    let now = LocalTime(state.clock_offset.saturating_add_unsigned(at.0));
     let label = clocks::stamped(run, shown_value(write.value), Some(now));
     (*held > now).then(|| Change::Shows(Aspect::Discarded, vec![keyed_cell(run, write.key, label)]))
 }
 
 impl Held {
-    fn all(run: &dyn Run, server: NodeId, facts: &ServerFacts) -> Vec<Self> {
-        let version = |key| by_key(&facts.versions, key, |it| it.0).map(|(_, version)| *version);
-        let timestamp = |key| by_key(&facts.timestamps, key, |it| it.0).map(|(_, time)| *time);
-        let replicas = run.replicas().into_iter();
-        replicas
-            .filter_map(|(key, mut held)| {
-                Some(Self {
-                    key,
-                    values: held.remove(&server)?,
-                    version: version(key),
-                    timestamp: timestamp(key),
-                })
-            })
-            .collect()
+    fn of(state: &ServerState, key: u32) -> Option<Self> {
+        Some(Self {
+            values: state.values_of(key)?.to_vec(),
+            version: by_key(&state.facts.versions, key).copied(),
+            timestamp: by_key(&state.facts.timestamps, key).copied(),
+        })
     }
 
     /// Its subscript is the version itself, until [`rank_versions`] has run.
-    fn cell(&self, run: &dyn Run, colours: &ValueColours) -> Cell {
+    fn cell(&self, run: &dyn Run, key: u32, colours: &ValueColours) -> Cell {
         let Some(label) = answers::values(&self.values) else {
-            return keyed_cell(run, self.key, say!("nothing").to_owned());
+            return keyed_cell(run, key, say!("nothing").to_owned());
         };
         let label = match self.values[..] {
             [count] if run.names().is_none() && format::counts(run.history()) => count.to_string(),
@@ -301,7 +276,7 @@ impl Held {
         Cell {
             subscript: self.version.or(order),
             colour: colour.map(|it| VALUE_COLOURS[it]),
-            ..keyed_cell(run, self.key, clocks::stamped(run, label, self.timestamp))
+            ..keyed_cell(run, key, clocks::stamped(run, label, self.timestamp))
         }
     }
 }

@@ -1,7 +1,6 @@
 //! The words on arrows, and the legend.
 
 use netsplit_sim::describe::display::MessageLabel;
-use netsplit_sim::event::Sent;
 use netsplit_sim::history::{OpRow, Outcome};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::{CrashKind, Intervention};
@@ -11,6 +10,8 @@ use netsplit_words::say;
 use super::answers;
 use super::story::{Aspect, Change, Fate, Message, Section};
 use super::{clocks, servers};
+use crate::tape::Flight;
+use crate::tape::snapshots::Content;
 
 /// The name of a kind of message. It is the one that lines use, if there is one.
 pub(crate) fn name(run: &dyn Run, kind: u8) -> &'static str {
@@ -31,20 +32,20 @@ pub(crate) fn fault(what: &Intervention) -> Option<(NodeId, Status, &'static str
     })
 }
 
-/// What a message in flight is and carries.
-pub(crate) fn label(run: &dyn Run, sent: &Sent) -> String {
-    let name = name(run, sent.kind);
-    let content = match (run.display().message_content(sent.id), run.display().message_label(sent.id)) {
-        (Some(content), _) | (None, MessageLabel::Carries(content, _)) => content,
-        (None, MessageLabel::No) if sent.id.link.to.is_client() => return say!("refused").to_owned(),
-        (None, MessageLabel::Content(content)) => return content,
-        (None, MessageLabel::Yes) => "✓".to_owned(),
-        (None, MessageLabel::No) => "✗".to_owned(),
+/// What a message is and carries.
+pub(crate) fn label(run: &dyn Run, flight: &Flight, content: &Content) -> String {
+    let name = name(run, flight.kind);
+    let carried = match (&content.text, &content.label) {
+        (Some(carried), _) | (None, MessageLabel::Carries(carried, _)) => carried,
+        (None, MessageLabel::No) if flight.to().is_client() => return say!("refused").to_owned(),
+        (None, MessageLabel::Content(whole)) => return whole.clone(),
+        (None, MessageLabel::Yes) => "✓",
+        (None, MessageLabel::No) => "✗",
         (None, MessageLabel::Kind | MessageLabel::Background | MessageLabel::Acknowledgement) => {
             return name.to_owned();
         }
     };
-    clocks::stamped(run, format!("{name} {content}"), run.display().message_timestamp(sent.id))
+    clocks::stamped(run, format!("{name} {carried}"), content.timestamp)
 }
 
 /// The label of the message with which a request has ended.

@@ -1,13 +1,16 @@
 //! Requests that contradict each other: a stale read, or any other inconsistency.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
+use netsplit_checkers::history::{self, History, Operation};
 use netsplit_checkers::search::Budget;
-use netsplit_checkers::verdict::{Consistency, Reason};
+use netsplit_checkers::verdict::{Consistency, Reason, Witness};
 use netsplit_checkers::words;
 use netsplit_scenarios::assessment::{ClientHistory, Coverage, ValueCopy, missed_write};
 use netsplit_scenarios::causes::{Failure, Request};
 use netsplit_scenarios::pausing::pause;
+use netsplit_scenarios::sequence::offers::has_handover;
 use netsplit_sim::describe::Violation;
 use netsplit_sim::event::EventKind;
 use netsplit_sim::history::{OpRow, Outcome};
@@ -19,11 +22,11 @@ use super::case::{Case, listed};
 use super::proof::Reach;
 use super::requests::Served;
 use super::scene::{Outline, Scene};
-use super::tape::{Flight, MessageIndex};
 use crate::diagram::story::{Change, TextStyle};
 use crate::format;
 use crate::history::Account;
 use crate::stage::stale_reads::latest_by_hand;
+use crate::tape::{Flight, MessageIndex};
 
 /// More than a search for a run has spent on the same history.
 const BUDGET: Budget = Budget(Budget::USUAL.0.saturating_add(1_000_000));
@@ -98,7 +101,7 @@ impl Case {
     fn session_guarantee(&self, read: &OpRow, write: &OpRow) -> Option<String> {
         let client = Some(read.client).filter(|client| self.run.extension().users(*client).is_none())?;
         if write.client == client {
-            return Some(say!("That write was its own, so this also breaks read-your-writes.").to_owned());
+            return Some(say!("{client} has made that write, so this also breaks read-your-writes.", client));
         }
         let has_seen = |row: &OpRow| {
             (row.client, row.operation.key, row.operation.is_read()) == (client, read.operation.key, true)
@@ -106,7 +109,7 @@ impl Case {
         };
         let has_seen = self.run.history().iter().any(has_seen);
         has_seen.then(|| {
-            say!("It had already read the newer value, so this also breaks monotonic reads.").to_owned()
+            say!("{client} had already read the newer value, so this also breaks monotonic reads.", client)
         })
     }
 
@@ -166,7 +169,7 @@ impl Case {
     }
 
     /// The step in which a server's disk next finishes a sync.
-    fn syncs_after(&self, server: NodeId, step: Step) -> Option<Step> {
+    pub(super) fn syncs_after(&self, server: NodeId, step: Step) -> Option<Step> {
         let is_sync = |step: &Step| matches!(self.tape.event(*step).kind, Some(EventKind::Durable { node, .. }) if node == server);
         (step.0..=self.end.0).map(Step).find(is_sync)
     }
@@ -183,12 +186,12 @@ impl Case {
         let written = self.served(write).map_or(write.invoked.step, |it| it.answered);
         for (&server, &by) in servers {
             let is_to_it = |flight: &Flight| flight.to() == server && flight.is_between_servers();
-            let own_messages = self.own_messages(write, by, |flight| flight.to() == server);
+            let own_messages = self.tape.chain(write, by, |flight| flight.to() == server);
             let last = own_messages.into_iter().rfind(|index| self.tape.question(*index).is_none());
             let is_of_holder =
                 |it: &Flight| copies.iter().any(|copy| copy.server == it.from() && copy.exists_at(it.sent));
             let of_holders =
-                self.tape.find(written..=by, |it| is_to_it(it) && is_of_holder(it) && it.is_blocked());
+                self.tape.find(written..=by, |it| is_to_it(it) && is_of_holder(it) && it.is_blocked_by(by));
             match last.map(|index| (index, self.tape.messages[index].handled_by(by))) {
                 Some((index, None)) if is_to_it(&self.tape.messages[index]) => own.push(index),
                 _ if let Some(first) = of_holders.first() => later.push(*first),
@@ -205,7 +208,7 @@ impl Case {
         }
         // A server that only coordinates has had the write too, and says so.
         scenes.retain(|_| own.is_empty() && later.is_empty());
-        let period = write.invoked.step..=servers.values().copied().min().unwrap_or(self.end);
+        let period = write.invoked.step..=servers.values().copied().max().unwrap_or(self.end);
         let carries_value =
             |index: &MessageIndex| copies.iter().any(|it| it.stored <= self.tape.messages[*index].sent);
         scenes.extend(self.missing(&own, period.clone(), own.iter().all(carries_value).then_some(&value)));
@@ -232,16 +235,8 @@ impl Case {
         {
             return self.request(&read.clone()).await;
         }
-        let clients = ClientHistory::of(&*self.run).ok_or(Unexplained::Nothing)?;
-        let mut search = clients.begin(claim, BUDGET);
-        let history = clients.history;
-        let verdict = loop {
-            match search.run(CHECKED_AT_ONCE) {
-                Some(verdict) => break verdict,
-                None => pause().await,
-            }
-        };
-        let witness = verdict.witness().ok_or(Unexplained::Nothing)?;
+        let (history, witness) = &self.witness(claim).await.ok_or(Unexplained::Nothing)?;
+        let history = Arc::clone(history);
         let all = Coverage::of(&*self.run).rows;
         let stuck = all[witness.stuck].clone();
         let missed = missed_write(&*self.run, &stuck);
@@ -274,6 +269,35 @@ impl Case {
         let verdict = say!("This breaks {model}.", model = words::noun(claim));
         let sentences = reason.map(|reason| format::capital(&reason) + ".").into_iter().chain([verdict]);
         self.contradiction(&rows, &stuck, sentences.collect(), is_cut).await
+    }
+
+    /// A history, and the proof that it breaks a model. That is the first proof, but a reader asks about the last tap.
+    async fn witness(&self, claim: Consistency) -> Option<(Arc<History>, Witness)> {
+        let mut clients = ClientHistory::of(&*self.run)?;
+        let is_played = self.run.extension().sequence.as_ref().is_some_and(|it| has_handover(&it.text));
+        let mut found = None;
+        loop {
+            let mut search = clients.begin(claim, BUDGET);
+            let verdict = loop {
+                match search.run(CHECKED_AT_ONCE) {
+                    Some(verdict) => break verdict,
+                    None => pause().await,
+                }
+            };
+            let Some(witness) = verdict.witness() else { return found };
+            found = Some((Arc::clone(&clients.history), witness.clone()));
+            // A read that has failed constrains nothing.
+            let mut operations = clients.history.operations().to_vec();
+            match &mut operations[witness.stuck] {
+                Operation { request: history::Request::Read, returned: Some((_, outcome)), .. }
+                    if is_played =>
+                {
+                    *outcome = history::Outcome::Fail;
+                }
+                _ => return found,
+            }
+            clients = clients.with(Arc::new(History::new(operations).ok()?));
+        }
     }
 
     /// Requests after which another one cannot have had its answer.

@@ -9,8 +9,8 @@ use netsplit_words::say;
 use super::case::{Case, listed};
 use super::fields::listing;
 use super::scene::Scene;
-use super::tape::{Flight, MessageIndex};
 use crate::format;
+use crate::tape::{Flight, MessageIndex};
 
 /// A message that is sent so often is being repeated.
 const REPEATED: usize = 3;

@@ -4,22 +4,22 @@ use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use netsplit_scenarios::causes::{
-    Counterfactual, Diagnosis, Failure, Origin, Suspect, Unchecked, served_after,
+    Counterfactual, Diagnosis, Failure, Origin, Request, Suspect, Unchecked, served_after,
 };
 use netsplit_scenarios::document::Scenario;
-use netsplit_sim::history::{Outcome, Value};
+use netsplit_sim::history::{OpRow, Outcome, Value};
 use netsplit_sim::id::{Link, Step};
-use netsplit_sim::intervention::Intervention;
+use netsplit_sim::intervention::{CrashKind, Intervention, Scheduled};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimDuration;
 use netsplit_words::say;
 
+use super::WhatIf;
 use super::case::Case;
 use super::scene::{Outline, Scene};
-use super::tape::Hindrance;
 use crate::diagram::answers;
 use crate::format;
-use crate::stage::groups;
+use crate::tape::{Flight, Hindrance};
 use crate::text::intervention_text;
 
 impl Outline {
@@ -31,8 +31,11 @@ impl Outline {
 
 /// The entries with which a fault begins, moves or recurs.
 fn starts(run: &dyn Run, fault: &Suspect) -> impl Iterator<Item = usize> {
-    let is_start =
-        |entry: &usize| *entry == fault.entries[0] || run.fault_schedule()[*entry].what.starts_fault();
+    let is_start = |entry: &usize| {
+        *entry == fault.entries[0]
+            || matches!(fault.origin, Origin::Line(_))
+            || run.fault_schedule()[*entry].what.starts_fault()
+    };
     fault.entries.iter().copied().filter(is_start)
 }
 
@@ -48,7 +51,23 @@ impl Case {
                         .unwrap_or_else(|| from_start(vec![say!("The flaw {name} is switched on.", name)])),
                 ),
                 Origin::Clock(position) => scenes.push(from_start(wrong_clock(scenario, *position))),
-                Origin::Entry(_) | Origin::Rule(_) => match self.struck_message(cause) {
+                Origin::Line(_) => {
+                    let message = |entry: &usize| {
+                        self.tape.journeys.position(self.run.fault_schedule()[*entry].what.message()?)
+                    };
+                    let may_be_blamed = |entry: &&usize| {
+                        message(entry)
+                            .is_some_and(|index| self.may_blame(&self.tape.messages[index], &outline.scenes))
+                    };
+                    let own = cause
+                        .entries
+                        .iter()
+                        .filter(may_be_blamed)
+                        .find_map(|entry| self.struck_message(*entry));
+                    let hidden = say!("This story keeps some messages from their receivers in any case.");
+                    scenes.push(own.unwrap_or_else(|| from_start(vec![hidden.to_owned()])));
+                }
+                Origin::Entry(_) | Origin::Rule(_) => match self.struck_message(cause.entries[0]) {
                     Some(scene) => scenes.push(scene),
                     None => scenes.extend(self.course(cause, &outline.scenes).into_iter().flatten()),
                 },
@@ -57,13 +76,12 @@ impl Case {
         outline.add_before_conclusion(scenes);
     }
 
-    /// The message that a fault has dropped, withheld or changed.
-    fn struck_message(&self, fault: &Suspect) -> Option<Scene> {
-        let index =
-            self.tape.journeys.position(self.run.fault_schedule()[fault.entries[0]].what.message()?)?;
+    /// The message that an entry of the fault schedule has dropped, withheld or changed.
+    fn struck_message(&self, entry: usize) -> Option<Scene> {
+        let index = self.tape.journeys.position(self.run.fault_schedule()[entry].what.message()?)?;
         let sent = self.tape.messages[index].sent;
-        let names_it = |scene: &Scene| scene.named.contains(&fault.entries[0]);
-        self.missing(&[index], sent..=sent, None).filter(names_it).or_else(|| {
+        let names_it = |scene: &Scene| scene.named.contains(&entry);
+        self.stopping(index, None).filter(names_it).or_else(|| {
             let mut scene = Scene { messages: [index].into(), ..Scene::at(sent) };
             self.tell_tampering(&mut scene, &mut BTreeSet::new());
             Some(scene).filter(names_it)
@@ -76,7 +94,7 @@ impl Case {
         let applied = Vec::from_iter(starts(&*self.run, fault).filter(|it| self.applied_in(*it).is_some()));
         let (last, by) = (*applied.last()?, scenes.last()?.at);
         let start = self.applied_in(last)?;
-        let mut scene = Scene::at(start);
+        let mut scene = Scene { named: vec![last], ..Scene::at(start) };
         let told = applied.iter().filter(|entry| time(**entry) == time(last));
         scene.sentences.extend(told.filter_map(|entry| intervention_text::told_at(&*self.run, *entry)));
         let mut later = fault.entries.iter().filter_map(|entry| Some((*entry, self.applied_in(*entry)?)));
@@ -85,7 +103,10 @@ impl Case {
         match &self.run.fault_schedule()[last].what {
             Intervention::SetWall(_, links) => {
                 let period = start..=end.map_or(by, |(_, step)| step);
-                course.extend(self.stopped_across(links, period, scenes));
+                // What a request that is not served has waited for is told with the request.
+                let is_unserved = matches!(self.failure, Some(Failure::Unserved(_)));
+                let stopped = self.stopped_across(links, period.clone(), scenes).filter(|_| !is_unserved);
+                course.extend(stopped.or_else(|| self.unheard_leader(last, period)));
             }
             Intervention::Crash(..) | Intervention::Pause(_) => {
                 course[0].steps.extend([start].into_iter().chain(end.map(|(_, step)| step)));
@@ -99,6 +120,13 @@ impl Case {
         Some(course)
     }
 
+    /// Only the messages of the requests that are drawn may be blamed for one of them.
+    fn may_blame(&self, message: &Flight, scenes: &[Scene]) -> bool {
+        let mut requests = scenes.iter().flat_map(|scene| &scene.requests);
+        self.failure.as_ref().and_then(Failure::request).is_none()
+            || requests.any(|row| row.invoked.step == message.origin)
+    }
+
     /// A message that a wall has stopped: one of a fan that is drawn anyway, or else the last.
     fn stopped_across(
         &self,
@@ -109,12 +137,25 @@ impl Case {
         let drawn = BTreeSet::from_iter(
             scenes.iter().flat_map(Scene::all_messages).map(|it| self.tape.messages[it].sent),
         );
-        let stopped = self.tape.find(period, |it| {
-            links.contains(&it.id.link) && it.hindrance(self.end) == Some(Hindrance::Wall)
+        let by = *period.end();
+        let stopped = self.tape.find(self.tape.first()..=by, |it| {
+            let is_stopped = matches!(it.stop(by), Some((Hindrance::Wall, step)) if period.contains(&step));
+            is_stopped && links.contains(&it.id.link) && self.may_blame(it, scenes)
         });
         let index = stopped.into_iter().max_by_key(|it| drawn.contains(&self.tape.messages[*it].sent))?;
-        let sent = self.tape.messages[index].sent;
-        self.missing(&[index], sent..=sent, None)
+        self.stopping(index, None)
+    }
+
+    /// How a wall that has stopped none of a request's messages can matter to it: it has led to an election.
+    fn unheard_leader(&self, wall: usize, period: RangeInclusive<Step>) -> Option<Scene> {
+        let (step, candidate) =
+            (period.start().0..=period.end().0).map(Step).find_map(|it| Some((it, self.stands_in(it)?)))?;
+        let mut scene = self.silence(step).filter(|scene| scene.named.contains(&wall))?;
+        scene.append(Scene {
+            sentences: vec![say!("{candidate} hears no leader, and starts an election.", candidate)],
+            ..Scene::at(step)
+        });
+        Some(scene)
     }
 }
 
@@ -194,53 +235,83 @@ pub(super) fn unchecked(why: Unchecked) -> &'static str {
     }
 }
 
-/// `Without the wall, c2 reads C.` `None` if the other run never sends the request.
-pub(super) fn what_if(
+impl Case {
+    /// `Without the wall, c2 reads C.` `None` if the other run never sends the request, or if its client gets the same.
+    pub(super) fn what_if(
+        &self,
+        run: &dyn Run,
+        scenario: &Scenario,
+        diagnosis: &Diagnosis,
+        failure: &Failure,
+    ) -> Option<WhatIf> {
+        let Counterfactual { cause, run: other, record } = diagnosis.without.as_ref()?;
+        let all = Vec::from_iter(diagnosis.causes.iter().chain(&diagnosis.harmless));
+        let name = self.distinct_noun(scenario, cause, &all);
+        let text = match failure.request() {
+            Some(request) => other_result(run, &**other, failure, request, &name)?,
+            None => say!("Without {cause}, the property holds.", cause = name),
+        };
+        let at = failure.moment(run).time;
+        let other_end = failure.request().and_then(|it| Some(it.find(&**other)?.returned.as_ref()?.0.time));
+        let at = other_end.map_or(at, |end| end.max(at));
+        Some(WhatIf { text, cause: cause.clone(), record: Box::new(record.clone()), at })
+    }
+
+    /// `the crash of n2`. Its time follows if that could mean another of `all`.
+    fn distinct_noun(&self, scenario: &Scenario, fault: &Suspect, all: &[&Suspect]) -> String {
+        let run = &*self.run;
+        let own = noun(run, scenario, fault);
+        let is_unique = all.iter().filter(|other| noun(run, scenario, other) == own).count() == 1;
+        let latest_start = starts(run, fault).filter(|entry| self.applied_in(*entry).is_some()).last();
+        match latest_start.filter(|_| !is_unique).map(|entry| (entry, &run.fault_schedule()[entry])) {
+            Some((entry, Scheduled { what: Intervention::SetWall(..), .. })) => self.wall_name(entry),
+            // The time of a sequence means nothing to its reader.
+            Some(_) if run.extension().sequence.is_some() => {
+                let later = all.iter().filter(|it| {
+                    noun(run, scenario, it) == own && it.entries.first() > fault.entries.first()
+                });
+                match later.count() {
+                    0 => say!("{fault} this time", fault = own),
+                    _ => say!("{fault} at an earlier time", fault = own),
+                }
+            }
+            Some((_, entry)) => say!("{fault} at {time}", fault = own, time = format::time(entry.at)),
+            None => own,
+        }
+    }
+}
+
+/// What a request gets in the run without a cause.
+fn other_result(
     run: &dyn Run,
-    scenario: &Scenario,
-    diagnosis: &Diagnosis,
+    other: &dyn Run,
     failure: &Failure,
+    request: Request,
+    cause: &str,
 ) -> Option<String> {
-    let Counterfactual { cause, run: other, .. } = diagnosis.without.as_ref()?;
-    let all = Vec::from_iter(diagnosis.causes.iter().chain(&diagnosis.harmless));
-    let cause = distinct_noun(run, scenario, cause, &all);
-    let Some(request) = failure.request() else {
-        return Some(say!("Without {cause}, the property holds.", cause));
-    };
-    let (row, client) = (request.find(&**other)?, request.client);
-    Some(match row.returned_by(other.step()).map(|(_, outcome)| outcome) {
-        None | Some(Outcome::Info) => say!("Without {cause}, {client} gets no answer.", cause, client),
-        Some(Outcome::Fail) => say!("Without {cause}, {client} is refused.", cause, client),
-        Some(_) if matches!(failure, Failure::Lost(_) | Failure::Conflict(_)) => {
+    let (own, row) = (request.find(run)?, request.find(other)?);
+    let result = |run: &dyn Run, row: &OpRow| row.returned_by(run.step()).map(|(_, outcome)| outcome);
+    let client = own.client;
+    Some(match result(other, row) {
+        Some(Outcome::Ok(_)) if matches!(failure, Failure::Lost(_) | Failure::Conflict(_)) => {
             say!("Without {cause}, {value} is not lost.", cause, value = answers::label(run, &row.operation))
         }
-        Some(_) if matches!(failure, Failure::Late(..)) => {
-            let took = format::elapsed(served_after(&**other, row)?);
+        Some(Outcome::Ok(_) | Outcome::Many(_)) if matches!(failure, Failure::Late(..)) => {
+            let took = format::elapsed(served_after(other, row)?);
             say!("Without {cause}, {client} waits only {took}.", cause, client, took)
         }
+        same if same == result(run, own) => return None,
+        None | Some(Outcome::Info) => say!("Without {cause}, {client} gets no answer.", cause, client),
+        Some(Outcome::Fail) => say!("Without {cause}, {client} is refused.", cause, client),
         Some(Outcome::Ok(Value::Absent)) if row.operation.is_read() => {
             say!("Without {cause}, {client} finds no value.", cause, client)
         }
-        Some(_) if row.operation.is_read() && !matches!(failure, Failure::Unserved(_)) => {
-            let value = answers::answer_by(&**other, row, other.step());
+        Some(_) if row.operation.is_read() => {
+            let value = answers::answer_by(other, row, other.step());
             say!("Without {cause}, {client} reads {value}.", cause, client, value)
         }
-        Some(_) => say!("Without {cause}, the request of {client} succeeds.", cause, client),
+        Some(_) => say!("Without {cause}, {client}'s request succeeds.", cause, client),
     })
-}
-
-/// `the crash of n2`. Its sides or its time follow if that could mean another of `all`.
-fn distinct_noun(run: &dyn Run, scenario: &Scenario, fault: &Suspect, all: &[&Suspect]) -> String {
-    let first = fault.entries.first().map(|entry| &run.fault_schedule()[*entry]);
-    let own = noun(run, scenario, fault);
-    let is_unique = all.iter().filter(|other| noun(run, scenario, other) == own).count() == 1;
-    match first.filter(|_| !is_unique).map(|entry| (&entry.what, entry.at)) {
-        None => own,
-        Some((Intervention::SetWall(_, cuts), _)) => {
-            say!("the wall {groups}", groups = groups::words(cuts, run.topology()))
-        }
-        Some((_, at)) => say!("{fault} at {time}", fault = own, time = format::time(at)),
-    }
 }
 
 fn noun(run: &dyn Run, scenario: &Scenario, fault: &Suspect) -> String {
@@ -253,10 +324,25 @@ fn noun(run: &dyn Run, scenario: &Scenario, fault: &Suspect) -> String {
             return say!("the recurring fault").to_owned();
         }
         Origin::Rule(_) if starts(run, fault).nth(1).is_some() => return say!("the fault").to_owned(),
+        Origin::Line(_) => {
+            let messages =
+                fault.entries.iter().filter_map(|entry| run.fault_schedule()[*entry].what.message());
+            let links = Vec::from_iter(messages.map(|id| id.link));
+            return match links[..] {
+                [Link { from, to }, ..] if links.iter().all(|link| *link == links[0]) => {
+                    say!("the loss of the message from {from} to {to}", from, to)
+                }
+                [Link { from, .. }, ..] if links.iter().all(|link| link.from == from) => {
+                    say!("the loss of the messages from {from}", from)
+                }
+                _ => say!("the loss of those messages").to_owned(),
+            };
+        }
         Origin::Entry(_) | Origin::Rule(_) => &run.fault_schedule()[fault.entries[0]].what,
     };
     match (first, first.message().map(|id| (id.link.from, id.link.to))) {
         (Intervention::SetWall(..), _) => say!("the wall").to_owned(),
+        (Intervention::Crash(id, CrashKind::LoseDisk), _) => say!("the lost disk of {id}", id),
         (Intervention::Crash(id, _), _) => say!("the crash of {id}", id),
         (Intervention::Pause(id), _) => say!("the pause of {id}", id),
         (Intervention::ClockOffset(id, _) | Intervention::ClockDrift(id, _), _) => {
@@ -267,11 +353,6 @@ fn noun(run: &dyn Run, scenario: &Scenario, fault: &Suspect) -> String {
             say!("the change to the network").to_owned()
         }
         (Intervention::FireTimer(id, _), _) => say!("the early timeout of {id}", id),
-        (Intervention::Drop(_) | Intervention::Retime(..), Some((from, to)))
-            if run.extension().sequence.is_some() =>
-        {
-            say!("withholding the message from {from} to {to}", from, to)
-        }
         (Intervention::Drop(_), Some((from, to))) => {
             say!("the loss of the message from {from} to {to}", from, to)
         }

@@ -18,10 +18,10 @@ use netsplit_words::say;
 
 use super::scene::{Outline, Scene};
 use super::subjects::request_of_outage;
-use super::tape::Tape;
 use super::{BEFORE_REPLAYS, Progress, Unexplained};
 use crate::format;
 use crate::history::served;
+use crate::tape::Tape;
 
 /// The steps that are replayed between two pauses. One of a script can take 0.2 ms.
 pub(super) const REPLAYED_AT_ONCE: u32 = 32;
@@ -41,8 +41,8 @@ pub(super) struct Case {
     pub(super) violation: Option<Note>,
     /// The entries of the fault schedule that the failure does not need. They are drawn, but not named.
     pub(super) harmless: BTreeSet<usize>,
-    /// The steps that have invoked a request, ascending.
-    invocations: Vec<Step>,
+    /// The requests up to the end, wherever the cursor is.
+    requests: Vec<OpRow>,
     progress: Progress,
 }
 
@@ -69,11 +69,11 @@ impl Case {
             failure: None,
             violation: None,
             harmless: BTreeSet::new(),
-            invocations: Vec::new(),
+            requests: Vec::new(),
             progress,
         };
         case.go(end).await?;
-        case.invocations = case.run.history().iter().map(|row| row.invoked.step).collect();
+        case.requests = case.run.history().to_vec();
         Ok(case)
     }
 
@@ -131,6 +131,16 @@ impl Case {
         self.failure.get_or_insert_with(|| failure(Request::of(&*self.run, row)));
     }
 
+    /// Whether a request has ended without success in this step.
+    pub(super) fn has_failed_in(&self, step: Step) -> bool {
+        let has_failed = |row: &OpRow| {
+            row.returned
+                .as_ref()
+                .is_some_and(|(at, it)| at.step == step && it.is_failure(row.operation.function))
+        };
+        self.requests.iter().rev().any(has_failed)
+    }
+
     /// Moves the cursor to just after a step.
     pub(super) async fn go(&mut self, step: Step) -> Result<(), Stopped> {
         if step != self.run.step() {
@@ -152,7 +162,7 @@ impl Case {
                 self.go(Step(step.0 - 1)).await?;
                 self.run.step_forward()?;
             }
-            self.tape.add(&*self.run, step, self.invocations.binary_search(&step).is_ok());
+            self.tape.add(&*self.run, &self.requests);
             if step.0 % if is_evicted { REPLAYED_AT_ONCE.into() } else { COPIED_AT_ONCE } == 0 {
                 let share = (step.0 - first.0) as f64 / (last.0 - first.0 + 1) as f64;
                 self.progress.set(self.progress.get().max(BEFORE_REPLAYS * share));

@@ -9,8 +9,8 @@ use netsplit_words::say;
 
 use super::case::Case;
 use super::scene::Scene;
-use super::tape::{Flight, MessageIndex};
 use crate::format;
+use crate::tape::{Flight, MessageIndex};
 
 /// The most changes of fields that are told.
 const MOST_CHANGES: usize = 2;
@@ -126,7 +126,7 @@ impl Case {
         let (flight, rest) = (self.tape.messages[last], format::elapsed(rest(&last)));
         self.go(flight.sent).await?;
         let (from, to, what) = (flight.from(), flight.to(), say!("“{name}”", name = self.label(last, None)));
-        let Some(mut scene) = self.missing(&[last], flight.sent..=flight.sent, Some(&what)) else {
+        let Some(mut scene) = self.stopping(last, Some(&what)) else {
             return Ok(None);
         };
         if count > 1 {

@@ -14,8 +14,8 @@ use super::case::{Case, listed};
 use super::proof::Reach;
 use super::requests::Served;
 use super::scene::{Outline, Scene};
-use super::tape::Flight;
 use crate::diagram::story::{Aspect, Cell, Change};
+use crate::tape::Flight;
 
 impl Case {
     /// The copies of a write's first log entry, in the order of their storing. There are none if it may be committed.
@@ -40,7 +40,7 @@ impl Case {
         let mut asking =
             Scene { requests: std::mem::take(&mut retry.requests), ..Scene::at(write.invoked.step) };
         asking.say(self.asks(write));
-        let attempts = self.own_messages(write, answered, |it| it.from() == client);
+        let attempts = self.tape.chain(write, answered, |it| it.from() == client);
         let is_taken = |flight: &Flight| flight.to() == old && flight.handled_by(first.stored).is_some();
         asking.messages.extend(attempts.iter().copied().rfind(|index| is_taken(&self.tape.messages[*index])));
         let resent = attempts.iter().map(|index| &self.tape.messages[*index]).rfind(|it| it.to() == server);
@@ -129,7 +129,7 @@ impl Case {
             end.say(say!("{server} is no longer the leader.", server));
         }
         // If another leader has got the request too, the write may live on in a second entry.
-        let resent = self.own_messages(write, self.end, |it| {
+        let resent = self.tape.chain(write, self.end, |it| {
             let leads = |arrived| self.leads_since(it.to(), arrived).is_some();
             it.from() == write.client && it.to() != server && it.handled_by(self.end).is_some_and(leads)
         });

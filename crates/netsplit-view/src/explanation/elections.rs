@@ -13,7 +13,7 @@ use netsplit_words::say;
 use super::case::{Case, listed};
 use super::proof::Reach;
 use super::scene::Scene;
-use super::tape::{Flight, MessageIndex};
+use crate::tape::{Flight, MessageIndex};
 
 /// The protocol is asked about so many of the latest candidacies.
 const MOST_CANDIDACIES: usize = 12;
@@ -50,13 +50,18 @@ impl Case {
         let invoked = row.invoked.step;
         let is_lasting = |server| self.leads_since(server, end).is_some_and(|since| since <= invoked);
         let has_lasting_leader = self.run.topology().servers().any(is_lasting);
-        let worker = self.worker(row);
+        let worker = self.worker(row).or(self.tape.attempts(&*self.run, row, end).last().map(|it| it.server));
         if let Some(deposing) = self.deposing(invoked, end).filter(|_| !has_lasting_leader) {
             return Ok(vec![deposing]);
         }
         for candidacy in self.failed_candidacies(invoked, end) {
+            let is_new =
+                |server| self.leads_since(server, candidacy.settled).is_some_and(|since| since > invoked);
+            // A candidate that has lost to a rival has kept nobody waiting.
+            let has_rival = self.run.topology().servers().any(is_new);
             // Beside a leader that lasts, only the server that has the request may be in need of another.
             if (!has_lasting_leader || Some(candidacy.server) == worker)
+                && !has_rival
                 && let Some(scene) = self.refusals(&candidacy, question).await?
             {
                 return Ok(vec![scene]);
@@ -66,7 +71,7 @@ impl Case {
     }
 
     /// The server whose election timer runs out in a step.
-    fn stands_in(&self, step: Step) -> Option<NodeId> {
+    pub(super) fn stands_in(&self, step: Step) -> Option<NodeId> {
         let (node, timer) = match self.tape.event(step).kind? {
             EventKind::Timer { node, timer, waits: false } => (node, timer),
             EventKind::Intervene { index, .. }
@@ -87,8 +92,7 @@ impl Case {
             let messages = self.tape.find(step..=end, |it| it.origin == step);
             let mut settled = step;
             for flight in messages.iter().map(|index| &self.tape.messages[*index]) {
-                settled =
-                    settled.max(if flight.is_blocked() { flight.sent } else { flight.handled_by(end)? });
+                settled = settled.max(flight.stop(end).map(|(_, step)| step).or(flight.handled_by(end))?);
             }
             let has_won = self.run.roles(server).iter().any(|(since, role)| {
                 (step..=settled).contains(&since.step) && self.run.facts().is_leader(*role)

@@ -16,13 +16,13 @@ use netsplit_words::say;
 use super::case::Case;
 use super::scene::{Outline, Scene};
 use super::states::{States, Wanted};
-use super::tape::{End, Hindrance, MessageIndex};
 use super::{Explanation, Sentence, Unexplained, lanes};
 use crate::diagram::story::{
     Change, Cut, Ending, Event, Fate, Lane, Message, Numbered, Section, Story, TextStyle,
 };
 use crate::diagram::{servers, wording};
 use crate::format;
+use crate::tape::{Hindrance, MessageIndex};
 
 const MOST_SENTENCES: usize = 5;
 /// Beyond this many arrows, whole rounds are folded.
@@ -93,12 +93,15 @@ impl Case {
                 text: self.text(scene),
                 begins: self.moment(latest).time,
                 moment: self.moment(scene.at),
+                stopped: scene.stopped.clone(),
+                faults: scene.named.clone(),
             }
         });
         Ok(Explanation {
             title: outline.title,
             sentences: sentences.collect(),
             story,
+            failure: self.failure.clone(),
             causes: None,
             what_if: None,
             remarks: Vec::new(),
@@ -231,7 +234,7 @@ impl Case {
         items.extend(self.outages_of(&servers, first, last, scenes));
         let walls = self.walls(&drawn);
         for index in walls.iter().filter_map(|wall| wall.catches) {
-            let what = self.quoted(self.tape.messages[index].kind);
+            let what = self.called(&self.tape.messages[index]);
             scenes[owners[&index]].say(say!("The wall goes up only while {what} is on its way.", what));
         }
         for (place, wall) in walls.iter().enumerate() {
@@ -242,7 +245,8 @@ impl Case {
         pull_forward(&mut items);
         join_empty(scenes, &mut items);
 
-        let order = lanes::order(&nodes, &links, &Vec::from_iter(walls.iter().map(|wall| &wall.links)));
+        let cuts = Vec::from_iter(walls.iter().map(|wall| &wall.links));
+        let order = lanes::order(&*self.run, &nodes, &links, &cuts);
         let lanes = order.into_iter().map(|node| Lane { node, name: format!("{node:#}") });
         let mut story = Story { lanes: lanes.collect(), ..Story::default() };
         story.messages = self.arrows(&drawn, &labels, scenes);
@@ -353,7 +357,7 @@ impl Case {
             let across = || flights.iter().filter(|(_, flight)| links.contains(&flight.id.link));
             let stands = |step: Step| rises <= step && falls.is_none_or(|falls| step < falls);
             let stopped = across()
-                .filter(|(_, it)| matches!(it.end, End::Stopped(Hindrance::Wall, step) if stands(step)));
+                .filter(|(_, it)| matches!(it.stop(self.end), Some((Hindrance::Wall, step)) if stands(step)));
             // A wall that catches a message in flight is drawn from its sending on, unless another has passed since.
             let (sent, first) = stopped.map(|(index, flight)| (flight.sent, *index)).min()?;
             let has_passed =
@@ -385,7 +389,7 @@ impl Case {
             let together = round.map_or((flight.sent, flight.from()), |round| (round.at, round.node));
             let group =
                 *groups.entry((together, round.is_some(), owners[index], &labels[index])).or_insert(place);
-            let fate = Fate::short_of_arrival(self.tape.journeys.all()[*index].ending);
+            let fate = Fate::short_of_arrival(self.tape.journey(*index).ending);
             Message { id: flight.id, label: labels[index].clone(), group, fate }
         });
         arrows.collect()

@@ -3,12 +3,24 @@
 use std::collections::BTreeSet;
 
 use netsplit_sim::id::{Link, NodeId};
+use netsplit_sim::run::Run;
 
 /// `links` are those of the arrows, and `walls` have the links that each wall cuts.
-pub(super) fn order(nodes: &BTreeSet<NodeId>, links: &[Link], walls: &[&BTreeSet<Link>]) -> Vec<NodeId> {
+pub(super) fn order(
+    run: &dyn Run,
+    nodes: &BTreeSet<NodeId>,
+    links: &[Link],
+    walls: &[&BTreeSet<Link>],
+) -> Vec<NodeId> {
     let (clients, mut servers): (Vec<NodeId>, Vec<NodeId>) = nodes.iter().partition(|node| node.is_client());
     let Some(&first) = servers.first() else { return clients };
     let home = |client: NodeId| links.iter().find(|link| link.from == client).map_or(first, |link| link.to);
+    // The figure of a sequence has its servers in the author's order.
+    if run.names().is_some() {
+        let is_left = |client: &NodeId| 2 * home(*client).index() < run.topology().servers;
+        let (left, right): (Vec<_>, Vec<_>) = clients.into_iter().partition(is_left);
+        return [left, servers, right].concat();
+    }
     // On the stage, the first client stands on the left.
     let first = clients.first().map_or(first, |client| home(*client));
     let side = |node: NodeId| {

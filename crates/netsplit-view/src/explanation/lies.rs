@@ -9,7 +9,7 @@ use netsplit_words::say;
 
 use super::case::Case;
 use super::scene::Scene;
-use super::tape::Flight;
+use crate::tape::Flight;
 
 /// The most lies of an explanation, and the most receivers of each.
 const MOST_LIES: usize = 2;

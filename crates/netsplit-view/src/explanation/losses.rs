@@ -6,6 +6,7 @@ use netsplit_checkers::history::Row;
 use netsplit_scenarios::assessment::{Coverage, Loss, WriteFate, Writes};
 use netsplit_scenarios::causes::Failure;
 use netsplit_sim::id::Step;
+use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Status;
 use netsplit_words::say;
 
@@ -83,6 +84,10 @@ impl Case {
         // The copies of a server that is still down have no end of their own.
         for copy in copies.iter().filter(|copy| copy.destroyed.is_none() && crashed.contains(&copy.server)) {
             outline.scenes.extend(self.outages(&[copy.server].into(), copy.stored..=self.end));
+        }
+        if fate == WriteFate::Lost(Loss::Abandoned) {
+            let orders = self.interventions(|what| matches!(what, Intervention::Order(..)));
+            outline.scenes.extend(orders.into_iter().filter(|order| order.at > written));
         }
         outline.is_partial = outline.scenes.len() == 1 || drawn.len() < ends.len();
         let mut conclusion = Scene::at(outline.scenes.iter().map(|scene| scene.at).fold(last, Step::max));

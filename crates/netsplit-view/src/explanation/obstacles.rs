@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
+use netsplit_scenarios::causes::Failure;
 use netsplit_sim::event::EventKind;
 use netsplit_sim::fault::{self, Fault, FaultKind};
 use netsplit_sim::id::{MessageId, NodeId, Step};
@@ -10,13 +11,14 @@ use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::run::Status;
 use netsplit_words::say;
 
+use super::StoppedMessage;
 use super::case::{Case, listed};
 use super::proof::Reach;
 use super::scene::Scene;
-use super::tape::{End, Flight, Hindrance, MessageIndex};
 use crate::diagram::story::{Change, TextStyle};
 use crate::diagram::wording;
 use crate::format;
+use crate::tape::{Flight, Hindrance, MessageIndex};
 use crate::text::{intervention_text, sentence};
 
 /// A scene has arrows to so many servers that a message did not reach.
@@ -33,49 +35,67 @@ impl Case {
         period: RangeInclusive<Step>,
         what: Option<&str>,
     ) -> Option<Scene> {
-        let (faults, mut first_to) = (fault::scheduled(&*self.run), BTreeMap::new());
-        let mut named = Vec::new();
-        for index in messages {
-            let flight = &self.tape.messages[*index];
-            if first_to.len() == MOST_RECEIVERS || first_to.contains_key(&flight.to()) {
+        let (faults, by) = (fault::scheduled(&*self.run), *period.end());
+        let mut scene = Scene::default();
+        // For each sentence: what it is about, its receivers and its step.
+        let mut sentences: Vec<(Obstruction, Vec<NodeId>, Step)> = Vec::new();
+        for &index in messages {
+            let flight = &self.tape.messages[index];
+            let is_repeat = |other: &MessageIndex| self.tape.messages[*other].to() == flight.to();
+            let stoppers = self.stoppers(&faults, flight, by);
+            let cause = stoppers.iter().copied().find(|entry| !self.harmless.contains(entry));
+            let is_harmless = cause.is_none() && !stoppers.is_empty();
+            let Some(hindrance) = flight.hindrance(by) else { continue };
+            if is_harmless || scene.missing.len() == MOST_RECEIVERS || scene.missing.iter().any(is_repeat) {
                 continue;
             }
-            let stoppers = self.stoppers(&faults, flight, *period.end());
-            let cause = stoppers.iter().copied().find(|entry| !self.harmless.contains(entry));
-            if cause.is_some() || stoppers.is_empty() {
-                first_to.insert(flight.to(), *index);
-                // That a server is down does not say what it has lost.
-                named.extend(cause.filter(|entry| !loses_data(&self.run.fault_schedule()[*entry].what)));
-            }
-        }
-        let mut scene = Scene::at(first_to.values().map(|index| self.tape.messages[*index].sent).max()?);
-        scene.named = named;
-        let mut groups = BTreeMap::<(Hindrance, bool, NodeId, u8), Vec<NodeId>>::new();
-        for index in first_to.into_values() {
-            let flight = &self.tape.messages[index];
-            let hindrance = flight.hindrance(*period.end())?;
-            let is_repeat =
-                |it: &Flight| (it.id.link, it.kind) == (flight.id.link, flight.kind) && it.is_blocked();
-            let repeats = self.tape.find(period.clone(), is_repeat).len();
-            scene.repeats.extend((repeats > 1 && flight.is_blocked()).then_some((index, repeats)));
-            if let End::Stopped(Hindrance::Crash, missed) = flight.end {
-                // The crash is told first, even if the message was sent before it.
-                scene.at = scene.at.max(self.run.status_at(flight.to(), missed).1.step.min(*period.end()));
-            }
+            // That a server is down says why it does not answer, but not what it has lost.
+            let is_unserved = matches!(self.failure, Some(Failure::Unserved(_)));
+            let is_told = |entry: &usize| is_unserved || !loses_data(&self.run.fault_schedule()[*entry].what);
+            scene.named.extend(cause.filter(is_told));
+            let is_alike =
+                |it: &Flight| (it.id.link, it.kind) == (flight.id.link, flight.kind) && it.is_blocked_by(by);
+            let repeats = self.tape.find(period.clone(), is_alike).len();
+            scene.repeats.extend((repeats > 1 && flight.is_blocked_by(by)).then_some((index, repeats)));
             scene.messages.insert(index);
             scene.missing.insert(index);
-            let crashes_later = hindrance == Hindrance::Crash
-                && self.run.status_at(flight.to(), flight.sent).0 != Status::Crashed;
-            groups
-                .entry((hindrance, crashes_later, flight.from(), flight.kind))
-                .or_default()
-                .push(flight.to());
+            scene.stopped.push(StoppedMessage { id: flight.id, hindrance });
+            let obstruction = Obstruction {
+                hindrance,
+                crashes_later: hindrance == Hindrance::Crash
+                    && self.run.status_at(flight.to(), flight.sent).0 != Status::Crashed,
+                wall: cause.filter(|_| hindrance == Hindrance::Wall).map(|entry| self.wall_name(entry)),
+                from: flight.from(),
+                what: what.map_or_else(|| self.called(flight), str::to_owned),
+                is_of_client: !flight.is_between_servers(),
+            };
+            let at = flight.stop(by).map_or(flight.sent, |(_, step)| step);
+            scene.at = scene.at.max(at);
+            match sentences.iter_mut().find(|(other, ..)| *other == obstruction) {
+                Some((_, receivers, _)) => receivers.push(flight.to()),
+                None => sentences.push((obstruction, vec![flight.to()], at)),
+            }
         }
-        for ((hindrance, crashes_later, from, kind), receivers) in groups {
-            let what = what.map_or_else(|| self.quoted(kind), str::to_owned);
-            scene.say(hindered(hindrance, crashes_later, &what, from, &receivers));
+        tiny_sort::stable::sort_by_key(&mut sentences, |(.., at)| *at);
+        sentences.iter().for_each(|(obstruction, receivers, _)| scene.say(obstruction.sentence(receivers)));
+        Some(scene).filter(|scene| !scene.missing.is_empty())
+    }
+
+    /// The same for one message that is stopped for good.
+    pub(super) fn stopping(&self, index: MessageIndex, what: Option<&str>) -> Option<Scene> {
+        let flight = &self.tape.messages[index];
+        let at = flight.stop(self.end).map_or(flight.sent, |(_, step)| step);
+        self.missing(&[index], flight.sent..=at, what)
+            .map(|scene| Scene { repeats: BTreeMap::new(), ..scene })
+    }
+
+    /// `the request`, `the answer`, or the name of its kind.
+    pub(super) fn called(&self, flight: &Flight) -> String {
+        match flight.id.link {
+            link if link.from.is_client() => say!("the request").to_owned(),
+            link if link.to.is_client() => say!("the answer").to_owned(),
+            _ => self.quoted(flight.kind),
         }
-        Some(scene)
     }
 
     /// The entries of the fault schedule that have each kept a message from its receiver by a step.
@@ -129,8 +149,9 @@ impl Case {
         let heard =
             awaited.iter().rposition(|index| self.tape.messages[*index].handled_by(timeout).is_some());
         let unheard = &awaited[heard.map_or(0, |place| place + 1)..];
-        let lost =
-            Vec::from_iter(unheard.iter().copied().filter(|index| self.tape.messages[*index].is_blocked()));
+        let lost = Vec::from_iter(
+            unheard.iter().copied().filter(|index| self.tape.messages[*index].is_blocked_by(timeout)),
+        );
         // A server that hears nothing may have missed several leaders, of which the last one matters.
         let reign = |index: &MessageIndex| {
             self.leads_since(self.tape.messages[*index].from(), self.tape.messages[*index].sent)
@@ -209,6 +230,9 @@ impl Case {
         let took = format::elapsed(schedule[end].at.since(schedule[start].at));
         match schedule[end].what {
             Intervention::Resume(server) => Some(say!("{server} resumes {took} later.", server, took)),
+            Intervention::RemoveWall(_) => {
+                Some(say!("{wall} is removed.", wall = format::capital(&self.wall_name(start))))
+            }
             _ => intervention_text::told_at(&*self.run, end),
         }
     }
@@ -263,7 +287,10 @@ impl Case {
             };
             Some((entry, sentence?))
         });
-        let (entries, told): (Vec<_>, Vec<_>) = latest(told.collect()).into_iter().unzip();
+        let (entries, mut told): (Vec<_>, Vec<_>) = latest(told.collect()).into_iter().unzip();
+        // A sequence delays a message in two steps.
+        told.dedup();
+        told.retain(|sentence| !scene.sentences.contains(sentence));
         scene.named.extend(entries);
         scene.sentences.splice(..0, told);
         // One arrow alone does not show that a message arrives twice.
@@ -312,41 +339,60 @@ pub(super) fn latest<T>(mut all: Vec<T>) -> Vec<T> {
     all.split_off(all.len().saturating_sub(MOST_FAULTS))
 }
 
-/// `crashes_later` means that the receivers were still up when it was sent.
-fn hindered(
+/// Why messages of one sender and one kind have not been handled.
+#[derive(PartialEq)]
+struct Obstruction {
     hindrance: Hindrance,
+    /// Whether the receivers were still up when the messages were sent.
     crashes_later: bool,
-    what: &str,
+    wall: Option<String>,
     from: NodeId,
-    receivers: &[NodeId],
-) -> String {
-    let (to, count) = (listed(receivers.iter().copied()), receivers.len());
-    match hindrance {
-        Hindrance::Wall => say!("The wall stops {what} on its way from {from} to {to}.", what, from, to),
-        Hindrance::Crash if crashes_later => say!(
-            "{to} {count, plural, one {goes} other {go}} down before {what} from {from} arrives.",
-            to,
-            count,
-            what,
-            from
-        ),
-        Hindrance::Crash => {
-            say!(
-                "{to} {count, plural, one {is} other {are}} down, so {what} from {from} is lost.",
+    what: String,
+    /// Otherwise `what` is a name or a value, whose first letter must stay as it is.
+    is_of_client: bool,
+}
+
+impl Obstruction {
+    fn sentence(&self, receivers: &[NodeId]) -> String {
+        let (from, what) = (self.from, &self.what);
+        let (to, count) = (listed(receivers.iter().copied()), receivers.len());
+        let subject = if self.is_of_client { format::capital(what) } else { what.clone() };
+        match self.hindrance {
+            Hindrance::Wall => {
+                let wall = format::capital(self.wall.as_deref().unwrap_or(say!("the wall")));
+                say!("{wall} stops {what} on its way from {from} to {to}.", wall, what, from, to)
+            }
+            Hindrance::Crash if self.crashes_later => say!(
+                "{to} {count, plural, one {goes} other {go}} down before {what} from {from} arrives.",
                 to,
                 count,
                 what,
                 from
-            )
+            ),
+            Hindrance::Crash => {
+                say!(
+                    "{to} {count, plural, one {is} other {are}} down, so {what} from {from} is lost.",
+                    to,
+                    count,
+                    what,
+                    from
+                )
+            }
+            Hindrance::Unsent => say!("{from} does not finish sending {what} to {to}.", from, what, to),
+            Hindrance::Withheld => say!("{what} from {from} does not reach {to}.", what = subject, from, to),
+            Hindrance::Loss => {
+                say!("The network loses {what} on its way from {from} to {to}.", what, from, to)
+            }
+            Hindrance::Overload => say!("A full queue at {to} drops {what} from {from}.", to, what, from),
+            Hindrance::Pause => {
+                say!("{what} from {from} waits at the paused {to}.", what = subject, from, to)
+            }
+            Hindrance::Queue => {
+                say!("{what} from {from} is still in the queue of {to}.", what = subject, from, to)
+            }
+            Hindrance::Delay => {
+                say!("{what} is still on its way from {from} to {to}.", what = subject, from, to)
+            }
         }
-        Hindrance::Unsent => say!("{from} does not finish sending {what} to {to}.", from, what, to),
-        Hindrance::Withheld => {
-            say!("The sequence withholds {what} on its way from {from} to {to}.", what, from, to)
-        }
-        Hindrance::Loss => say!("The network loses {what} on its way from {from} to {to}.", what, from, to),
-        Hindrance::Overload => say!("A full queue at {to} drops {what} from {from}.", to, what, from),
-        Hindrance::Pause => say!("{what} from {from} waits at the paused {to}.", what, from, to),
-        Hindrance::Queue => say!("{what} from {from} is still in the queue of {to}.", what, from, to),
-        Hindrance::Delay => say!("{what} is still on its way from {from} to {to}.", what, from, to),
     }
 }

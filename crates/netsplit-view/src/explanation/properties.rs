@@ -16,8 +16,8 @@ use super::Unexplained;
 use super::case::{Case, listed};
 use super::proof::Reach;
 use super::scene::{Outline, Scene};
-use super::tape::{Flight, Hindrance};
 use crate::diagram::story::{Change, TextStyle};
+use crate::tape::{Flight, Hindrance};
 
 /// The causes of a violation are sought among so many steps.
 const SEARCHED: u64 = 200_000;
@@ -96,6 +96,12 @@ impl Case {
         }
         let end = self.end;
         self.record(Step(end.0.saturating_sub(SEARCHED)), end).await?;
+        // The answers after a script's last sentence change nothing.
+        let is_told = code::is_script(&*self.run) && self.run.extension().sequence.is_some();
+        let said =
+            (self.tape.first().0..=end.0).map(Step).rfind(|step| is_told && self.noted(*step).is_some());
+        let end = said.unwrap_or(end);
+        self.end = end;
         let facts = self.run.facts();
         let roles = self.run.topology().servers().filter_map(|server| self.role_at(server, end));
         let roles = roles.filter(|(_, role)| {
@@ -105,6 +111,7 @@ impl Case {
             .map(|(since, _)| since)
             .filter(|since| (self.tape.first().max(Step(1))..end).contains(since));
         outline.scenes = steps.take(MOST_EVENTS).map(|step| self.decision(step)).collect();
+        outline.scenes.extend(said.and_then(|_| self.in_own_words()).into_iter().flatten());
         outline.is_partial = outline.scenes.is_empty();
         let mut conclusion = self.decision(end);
         conclusion.say(sentence.to_owned());

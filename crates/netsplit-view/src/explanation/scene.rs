@@ -5,8 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use netsplit_sim::history::OpRow;
 use netsplit_sim::id::{NodeId, Step};
 
-use super::tape::MessageIndex;
+use super::StoppedMessage;
 use crate::diagram::story::Change;
+use crate::tape::MessageIndex;
 
 /// An explanation before it is drawn.
 #[derive(Default)]
@@ -44,6 +45,8 @@ pub(super) struct Scene {
     pub(super) messages: BTreeSet<MessageIndex>,
     /// Those of them that it says have not arrived. If one does, that is drawn with a later scene.
     pub(super) missing: BTreeSet<MessageIndex>,
+    /// What it says has kept each of those from its receiver.
+    pub(super) stopped: Vec<StoppedMessage>,
     /// How many lost messages an arrow stands for, if that is more than one.
     pub(super) repeats: BTreeMap<MessageIndex, usize>,
     pub(super) rounds: Vec<Round>,
@@ -91,6 +94,7 @@ impl Scene {
         self.steps.append(&mut later.steps);
         self.messages.append(&mut later.messages);
         self.missing.append(&mut later.missing);
+        self.stopped.append(&mut later.stopped);
         self.repeats.append(&mut later.repeats);
         self.rounds.append(&mut later.rounds);
         self.requests.append(&mut later.requests);

@@ -13,10 +13,12 @@ use super::case::{Case, listed};
 use super::fields::listing;
 use super::proof::Reach;
 use super::scene::Scene;
-use super::tape::{Flight, MessageIndex};
+use crate::tape::{Flight, MessageIndex};
 
 /// The most earlier changes of fields in an explanation.
 const MOST_CHANGES: usize = 3;
+/// The most sentences of a script in the explanation of a sequence.
+const MOST_SAID: usize = 4;
 /// The most messages or steps that a rule replays to compare them.
 const MOST_COMPARED: usize = 32;
 /// A chain of messages is followed back so far. It has left a kind of message once so many in a row are of others.
@@ -32,6 +34,9 @@ impl Case {
         conclusion: &mut Scene,
     ) -> Result<Vec<Scene>, Stopped> {
         let end = self.end;
+        if let Some(scenes) = self.in_own_words() {
+            return Ok(scenes);
+        }
         let mut changes = self.field_changes(violation, named).await?;
         if let Some(last) = changes.extract_if(.., |change| change.step == end).next() {
             *conclusion = self.changing(&last).await?;
@@ -71,6 +76,20 @@ impl Case {
         servers.extend(named);
         scenes.extend(self.forgetting(&servers).await?);
         Ok(scenes)
+    }
+
+    /// A sequence has few events, and its script says which matter. These are the last of them before the end.
+    pub(super) fn in_own_words(&self) -> Option<Vec<Scene>> {
+        self.run.extension().sequence.as_ref()?;
+        let mut said = Vec::from_iter(self.noted(self.end));
+        let is_new = |step: &Step| {
+            let sentence = self.noted(*step).filter(|sentence| !said.contains(sentence));
+            said.extend(sentence.clone());
+            sentence.is_some()
+        };
+        let steps = (self.tape.first().0..self.end.0).rev().map(Step).filter(is_new);
+        let scenes = Vec::from_iter(steps.take(MOST_SAID).map(|step| self.decision(step)));
+        (scenes.len() > 1).then_some(scenes)
     }
 
     /// Where no field has changed, the property is probably about a client that waits.

@@ -7,9 +7,9 @@ use netsplit_sim::run::Stopped;
 
 use super::case::Case;
 use super::states::Lane;
-use super::tape::MessageIndex;
 use crate::diagram::story::{Aspect, Change};
 use crate::stage::held_values::ValueColours;
+use crate::tape::MessageIndex;
 
 impl Case {
     /// The step after `since` that has given a server the data that it has after `step`, unless that is drawn with

@@ -1,28 +1,27 @@
-//! The second replay. A message can be read only while it is in flight, and a server only as it is at the cursor.
+//! The labels and the boxes of an excerpt. A tape may have 200,000 steps, so only those that are drawn get snapshots.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_scenarios::edit::code;
 use netsplit_sim::describe::display::MessageLabel;
-use netsplit_sim::event::{Fate, Sent};
 use netsplit_sim::history::OpRow;
 use netsplit_sim::id::{MessageId, NodeId, Step};
 use netsplit_sim::run::{Run, Status, Stopped};
-use netsplit_sim::time::SimTime;
 
 use super::case::Case;
-use super::tape::MessageIndex;
-use crate::diagram::servers::{self, Detail, Shown};
+use crate::diagram::servers::{self, Shown};
 use crate::diagram::story::{Aspect, Cell, Change};
 use crate::diagram::{answers, wording};
 use crate::stage::held_values::ValueColours;
+use crate::tape::MessageIndex;
+use crate::tape::snapshots::{Content, END_OF_LOG, ServerState, by_key};
 
 /// The most characters of a script's message that an arrow quotes.
 const LONGEST_QUOTE: usize = 34;
 /// A longer one is cut to so many.
 const SHORTENED_QUOTE: usize = 28;
 
-/// What the second replay is to read.
+/// What is to be read.
 pub(super) struct Wanted<'a> {
     /// The step whose states stand for all that has gone before.
     pub(super) start: Step,
@@ -55,7 +54,11 @@ pub(super) struct Lane {
 
 impl Lane {
     pub(super) fn new(run: &dyn Run, server: NodeId) -> Self {
-        Self { shown: Shown::before_excerpt(run, server), value: None, last_write: None }
+        Self {
+            shown: Shown::before_excerpt(run, &ServerState::of(run, server, END_OF_LOG)),
+            value: None,
+            last_write: None,
+        }
     }
 
     /// Reduces a log to its last write, since a request concerns no other entry. Returns whether the box says anything.
@@ -135,7 +138,8 @@ impl Case {
         if run.status(server) == Status::Crashed {
             return Vec::new();
         }
-        let mut changes = lane.shown.update(run, server, colours, Detail::End);
+        let state = ServerState::of(run, server, END_OF_LOG);
+        let mut changes = lane.shown.update(run, &state, colours);
         changes.retain(|change| match change {
             Change::Shows(Aspect::Values, _) => key.is_none(),
             Change::Shows(Aspect::Commit, _) => self.leads_since(server, run.step()).is_some(),
@@ -147,17 +151,21 @@ impl Case {
             changes.retain_mut(|change| lane.keeps_only_news(change));
         }
         let key = key.filter(|_| run.facts().shows_replicas());
-        changes.extend(key.and_then(|key| self.new_value(server, lane, key, colours)));
+        changes.extend(key.and_then(|key| self.new_value(&state, lane, key, colours)));
         changes
     }
 
     /// The box of what a server holds under a key, unless its lane shows that already.
-    fn new_value(&self, server: NodeId, lane: &mut Lane, key: u32, colours: &ValueColours) -> Option<Change> {
-        let run = &*self.run;
-        let held = run.replicas().remove(&key).and_then(|mut all| all.remove(&server)).unwrap_or_default();
-        let tags = run.state_facts().server(server, &run.node(server)).tags;
-        let tag = tags.into_iter().find(|(own, _)| *own == key).map(|(_, tag)| tag);
-        let mut change = servers::value(run, server, key, colours);
+    fn new_value(
+        &self,
+        state: &ServerState,
+        lane: &mut Lane,
+        key: u32,
+        colours: &ValueColours,
+    ) -> Option<Change> {
+        let held = state.values_of(key).unwrap_or_default().to_vec();
+        let tag = by_key(&state.facts.tags, key).cloned();
+        let mut change = servers::value(&*self.run, state, key, colours);
         if let (Change::Shows(_, cells), Some(tag)) = (&mut change, &tag) {
             cells.iter_mut().for_each(|cell| cell.label = [&*cell.label, tag].join(" "));
         }
@@ -184,9 +192,9 @@ impl Case {
         let flight = &self.tape.messages[index];
         let id = MessageId { copy: 0, ..flight.id };
         let quote = self.run.message(id).filter(|_| code::is_script(&*self.run)).map(|message| message.title);
-        let sent = Sent { id, kind: flight.kind, deliver_at: SimTime::ZERO, fate: Fate::Deliver };
-        let label = wording::label(&*self.run, &sent);
-        let has_content = self.run.display().message_label(id) != MessageLabel::Kind;
+        let content = Content::of(&*self.run, id, flight.kind);
+        let label = wording::label(&*self.run, flight, &content);
+        let has_content = content.label != MessageLabel::Kind;
         match quote {
             Some(quote) if quote.chars().count() <= LONGEST_QUOTE => quote,
             // The explanation of a request has many arrows, and its boxes show the values.

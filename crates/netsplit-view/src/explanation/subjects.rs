@@ -25,21 +25,28 @@ pub fn usual_subject(run: &dyn Run, summary: &Summary) -> Option<Subject> {
 pub(super) fn request_of_outage(run: &dyn Run) -> Option<&OpRow> {
     let availability = Availability::of(run);
     let open = availability.worst().and_then(|stream| Some((stream.group, stream.open.as_ref()?)));
-    let of_outage =
-        open.or_else(|| availability.longest()).and_then(|(group, it)| request_in(run, group, it));
-    of_outage
+    // What keeps an outage going need not be what has begun it.
+    let latest = open.and_then(|(group, it)| requests_in(run, group, it).rfind(|row| has_failed(run, row)));
+    let first = || {
+        let (group, outage) = open.or_else(|| availability.longest())?;
+        let mut own = requests_in(run, group, outage);
+        own.clone().find(|row| has_failed(run, row)).or_else(|| own.next())
+    };
+    latest
+        .or_else(first)
         .or_else(|| run.history().iter().rfind(|row| has_failed(run, row)))
         .or_else(|| run.history().iter().rfind(|row| row.returned_by(run.step()).is_none()))
 }
 
-/// The first request of an outage that has failed, or else its first.
-fn request_in<'run>(run: &'run dyn Run, group: Group, outage: &Outage) -> Option<&'run OpRow> {
+fn requests_in<'run>(
+    run: &'run dyn Run,
+    group: Group,
+    outage: &Outage,
+) -> impl DoubleEndedIterator<Item = &'run OpRow> + Clone + use<'run> {
     let rows = run.history();
-    let mut own = rows[rows.partition_point(|row| row.invoked.time < outage.from)..]
-        .iter()
-        .take_while(|row| row.invoked.time <= outage.to)
-        .filter(|row| (row.client, row.operation.is_read()) == (group.client, group.is_read));
-    own.clone().find(|row| has_failed(run, row)).or_else(|| own.next())
+    let rows = &rows[..rows.partition_point(|row| row.invoked.time <= outage.to)];
+    let rows = &rows[rows.partition_point(|row| row.invoked.time < outage.from)..];
+    rows.iter().filter(move |row| (row.client, row.operation.is_read()) == (group.client, group.is_read))
 }
 
 fn has_failed(run: &dyn Run, row: &OpRow) -> bool {

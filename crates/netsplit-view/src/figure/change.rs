@@ -1,18 +1,19 @@
 //! What a line has changed, in words. That is decided from the run, and from the states before and after the line.
 
 use netsplit_checkers::history::Row;
-use netsplit_checkers::model::Model;
-use netsplit_checkers::verdict::Consistency;
 use netsplit_scenarios::assessment::{Loss, WriteFate, Writes, missed_write};
-use netsplit_scenarios::stepping::sent_from;
+use netsplit_scenarios::registry::judge;
+use netsplit_scenarios::sequence::Draft;
 use netsplit_scenarios::subject::Subject;
 use netsplit_sim::history::{OpRow, Operation, Outcome as Answer};
-use netsplit_sim::id::{Link, NodeId, Step};
+use netsplit_sim::id::{NodeId, Step};
+use netsplit_sim::note::Note;
 use netsplit_sim::run::{Run, Status};
 use netsplit_words::say;
 
-use super::Outcome;
+use super::outcome::without_section;
 use super::state::{Card, Ending, Entry, State, Tile};
+use super::{Outcome, Setback};
 use crate::diagram::servers::is_script;
 use crate::format;
 
@@ -22,12 +23,20 @@ pub(super) struct Before {
     step: Step,
     /// The writes that were lost, or had lost a conflict.
     pub(super) gone: Vec<Row>,
+    /// Whether a script's property was false.
+    is_broken: bool,
 }
 
 impl Before {
     pub(super) fn new(run: &dyn Run, state: State) -> Self {
-        Self { state, step: run.step(), gone: Writes::of(run).gone().map(|(row, _)| row).collect() }
+        let gone = Writes::of(run).gone().map(|(row, _)| row).collect();
+        Self { state, step: run.step(), gone, is_broken: broken_again(run).is_some() }
     }
+}
+
+/// A run reports only the first violation of a property.
+fn broken_again(run: &dyn Run) -> Option<Note> {
+    run.violations().first().and_then(|_| run.checks().script()?.broken_property())
 }
 
 pub(super) fn change_of_walls(before: &State, now: &State) -> Option<String> {
@@ -39,6 +48,7 @@ pub(super) fn change_of_walls(before: &State, now: &State) -> Option<String> {
 /// One line, by its effects.
 pub(super) struct Change<'a> {
     pub(super) run: &'a dyn Run,
+    pub(super) draft: &'a Draft,
     pub(super) before: &'a Before,
     pub(super) now: &'a State,
 }
@@ -67,14 +77,19 @@ impl Change<'_> {
     }
 
     pub(super) fn violation(&self) -> Option<Outcome> {
+        let sentence = |note: &Note| match without_section(&self.run.about().sentence(note)) {
+            claim if self.run.facts().is_unmet_claim(note.rule) => {
+                say!("This is now false: “{claim}”", claim)
+            }
+            sentence => sentence,
+        };
         let new = self.run.violations().iter().filter(|(at, _)| at.step > self.before.step);
-        let properties =
-            new.map(|(_, violation)| &self.run.about().properties[usize::from(violation.property)]);
-        let property = properties.min_by_key(|property| !property.headline)?.name;
-        Some(Outcome::alarm(
-            say!("This violates {property}.", property),
-            Subject::Property(property.to_owned()),
-        ))
+        let new = new.map(|(_, it)| (&self.run.about().properties[usize::from(it.property)], it.note));
+        if let Some((property, note)) = new.min_by_key(|(property, _)| !property.headline) {
+            return Some(Outcome::alarm(sentence(&note), Subject::Property(property.name.to_owned())));
+        }
+        let text = sentence(&broken_again(self.run).filter(|_| !self.before.is_broken)?);
+        Some(Outcome::alarm(text.clone(), Subject::State(text)))
     }
 
     pub(super) fn loss(&self) -> Option<Outcome> {
@@ -103,7 +118,13 @@ impl Change<'_> {
         let row = self.run.history().last().filter(|row| row.invoked.step > self.before.step)?;
         let (name, value) = (self.name(row.client), self.value(row));
         let why = Subject::Request(row.invoked.step);
-        let mut outcome = match Ending::of(self.run, row) {
+        let is_inconsistent =
+            self.now.results.iter().any(|it| (it.client, it.ending) == (row.client, Ending::Inconsistent));
+        let ending = if is_inconsistent { Ending::Inconsistent } else { Ending::of(self.run, row) };
+        let inconsistency = || {
+            judge::headline(&self.draft.played().record.scenario).map_or(why.clone(), Subject::Inconsistency)
+        };
+        let mut outcome = match ending {
             Ending::Done if row.operation.is_delete() => {
                 Outcome::plain(say!("The delete is done.").to_owned())
             }
@@ -131,7 +152,11 @@ impl Change<'_> {
             }
             Ending::Older => Outcome::alarm(
                 say!("{name} read {value}, after a newer value had been read.", name, value),
-                Subject::Inconsistency(Consistency::Linearizable(Model::Register)),
+                inconsistency(),
+            ),
+            Ending::Inconsistent => Outcome::alarm(
+                say!("{name} read {value}, which a single copy could not have returned.", name, value),
+                inconsistency(),
             ),
             Ending::Waits => Outcome::plain(say!("{name} waits for an answer.", name)),
             Ending::Refused => Outcome::alarm(say!("{name} was refused.", name), why),
@@ -139,32 +164,27 @@ impl Change<'_> {
         };
         let is_served =
             matches!(row.returned_by(self.run.step()), Some((_, Answer::Ok(_) | Answer::Many(_))));
-        let obstacle = (!is_served).then(|| self.obstacle(row)).flatten();
-        let more = if row.operation.is_read() {
-            self.overlap().or_else(|| self.failed_write(row)).or_else(|| self.written_back())
-        } else {
-            self.siblings(row).or_else(|| self.copies(row))
+        if let Some(setback) = (!is_served).then(|| Setback::of(self.draft, self.run, row)).flatten() {
+            outcome.blame(setback.sentence(self.run), setback);
+        }
+        let more = match ending {
+            // What the cards have is not of a write that was refused, even if it is the same value.
+            Ending::Refused => None,
+            Ending::Stale if let Some(sentence) = self.caught_up_since(row) => Some(sentence),
+            _ if row.operation.is_read() => {
+                self.overlap().or_else(|| self.failed_write(row)).or_else(|| self.written_back())
+            }
+            _ => self.siblings(row).or_else(|| self.copies(row)),
         };
-        obstacle.into_iter().chain(more).for_each(|sentence| outcome.add(&sentence));
+        more.into_iter().for_each(|sentence| outcome.add(&sentence));
         Some(outcome)
     }
 
-    /// The faults around the last server that a request was sent to.
-    fn obstacle(&self, row: &OpRow) -> Option<String> {
-        let sent = sent_from(self.run, row.invoked.step).map(|sent| sent.id.link);
-        let asked = sent.filter(|link| link.from == row.client).last()?;
-        let (server, name) = (asked.to, self.name(asked.to));
-        match self.run.status(server) {
-            Status::Crashed => Some(say!("{name} is down.", name)),
-            Status::Paused => Some(say!("{name} is paused.", name)),
-            Status::Up if self.run.is_cut(asked) => Some(say!("{name} is behind the wall.", name)),
-            Status::Up => {
-                let is_out =
-                    |id, now: &Card| now.status != Status::Up || self.run.is_cut(Link::new(server, id));
-                let (servers, _) = self.those(&|id, _, now| id != server && is_out(id, now))?;
-                Some(say!("{name} cannot reach {servers}.", name, servers))
-            }
-        }
+    /// The system runs on after a stale read, so the cards may no longer show where its value came from.
+    fn caught_up_since(&self, read: &OpRow) -> Option<String> {
+        let missed = missed_write(self.run, read)?.operation;
+        let (servers, count) = self.those(&|_, before, now| now.has(&missed) && !before.has(&missed))?;
+        Some(say!("{servers} {count, plural, one {has} other {have}} caught up since.", servers, count))
     }
 
     /// Why a write has not replaced the value before it.
@@ -180,8 +200,7 @@ impl Change<'_> {
     fn copies(&self, write: &OpRow) -> Option<String> {
         let tile = Tile::of_request(self.run, write).filter(|_| !write.operation.is_delete())?;
         let entry = |card: &Card| card.log.iter().rfind(|it| it.operation == Some(write.operation)).cloned();
-        let has_it = |card: &Card| entry(card).is_some() || card.writes.contains(&write.operation);
-        let (servers, count) = self.those(&|_, _, card| has_it(card))?;
+        let (servers, count) = self.those(&|_, _, card| card.has(&write.operation))?;
         let is_open = self.now.cards.iter().filter_map(entry).any(|entry| entry.tile.is_open);
         Some(if is_open {
             say!("{value} is not committed.", value = tile.label)
@@ -272,8 +291,8 @@ impl Change<'_> {
         })
     }
 
-    /// What else the line has changed, with the most important first.
-    pub(super) fn news(&self) -> Vec<String> {
+    /// Who has begun to lead, and who has ceased to.
+    pub(super) fn leadership(&self) -> Vec<String> {
         let mut news = Vec::new();
         let has_taken_over =
             |before: &Card, now: &Card| now.is_leader && (!before.is_leader || before.epoch != now.epoch);
@@ -294,7 +313,12 @@ impl Change<'_> {
             |before: &Card, now: &Card| before.is_leader && !now.is_leader && now.status == Status::Up;
         let deposed = self.those(&|_, before, now| steps_down(before, now));
         news.extend(deposed.map(|(name, _)| say!("{name} steps down.", name)));
-        news.extend(self.cards().find_map(|(id, before, now)| self.discard(id, before, now)));
+        news
+    }
+
+    /// What else a line without a request has changed.
+    pub(super) fn side_effects(&self) -> Vec<String> {
+        let mut news = Vec::new();
         if self.own_request().is_none() {
             news.extend(self.catching_up());
             let stands = self.those(&|_, before, now| now.is_candidate && before.epoch != now.epoch);
@@ -309,9 +333,15 @@ impl Change<'_> {
         news
     }
 
+    /// The writes that a server has taken out of its log.
+    pub(super) fn discards(&self) -> Option<String> {
+        self.cards().find_map(|(id, before, now)| self.discard(id, before, now))
+    }
+
     fn discard(&self, server: NodeId, before: &Card, now: &Card) -> Option<String> {
         let is_gone = |old: &&Entry| {
             old.tile.is_open
+                && now.log.first().is_none_or(|first| first.index <= old.index)
                 && now.log.iter().all(|new| (new.index, new.operation) != (old.index, old.operation))
         };
         let writes = before.log.iter().filter(|entry| entry.operation.is_some_and(|it| !it.is_read()));

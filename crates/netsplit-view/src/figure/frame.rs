@@ -15,6 +15,7 @@ use super::state::State;
 use super::{Figure, Moving, Outcome, buttons};
 use crate::picture::markup::{Markup, Tag};
 use crate::sequence::ReplayError;
+use crate::sequence::anomalies::Check;
 use crate::svg::ink::Theme;
 use crate::svg::measure::{self, Weight};
 use crate::svg::path_data::num;
@@ -86,9 +87,9 @@ impl Outcome {
 }
 
 /// The figure of a text after a tap. A reader is waiting for it, so it has only the frame that suits this width.
-pub fn after_tap(text: &str, width: f64) -> Result<Value, ReplayError> {
+pub fn after_tap(text: &str, width: f64, check: Check<'_>) -> Result<Value, ReplayError> {
     let width = WIDTHS.into_iter().rfind(|own| *own <= width).unwrap_or(WIDTHS[0]);
-    Ok(Figure::of(&Draft::new(text)?, Moving::LastTap)?.json_in(&[width]))
+    Ok(Figure::with(&Draft::new(text)?, Moving::LastTap, check)?.json_in(&[width]))
 }
 
 /// The text with which a figure opens. Each of its switches has one of its own values.

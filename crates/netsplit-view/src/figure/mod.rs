@@ -2,9 +2,10 @@
 //!
 //! | step | module |
 //! |---|---|
-//! | what the cards and the clients show at one moment | [`state`], with `responders` for the answers that have counted |
-//! | a replay of lines, as states and messages in the reader's time | `replay`, `pace` |
-//! | the sentence about a line | `change`, `outcome` |
+//! | what the cards and the clients show at one moment | [`state`] |
+//! | the states after the lines, from their [tape](crate::tape) | `replay` |
+//! | the states and the messages of a line, in the reader's time | `film`, `pace` |
+//! | the sentence about a line | `change`, `outcome`, with `setback` for a request that fails |
 //! | what must have room, and where it all is | `cast`, [`layout`] with `buttons` |
 //! | the shapes of a state, and of a message | `shapes`, `cards`, `tokens`, in the colours of [`paint`] |
 //! | one SVG that moves by itself | `motion` |
@@ -20,6 +21,7 @@ mod cards;
 mod cast;
 mod change;
 pub mod file;
+mod film;
 pub mod frame;
 pub mod in_lesson;
 pub mod layout;
@@ -28,7 +30,7 @@ mod outcome;
 mod pace;
 pub mod paint;
 mod replay;
-mod responders;
+mod setback;
 mod shapes;
 pub mod state;
 mod tokens;
@@ -39,10 +41,12 @@ use netsplit_sim::run::Run;
 use netsplit_words::say;
 
 use crate::sequence::ReplayError;
+use crate::sequence::anomalies::{Check, inconsistent_answers};
 use cast::Cast;
 pub use outcome::Outcome;
 pub use pace::LONGEST_MOTION;
 use replay::Replay;
+pub use setback::Setback;
 use state::State;
 
 /// A sequence that has been replayed for its figure.
@@ -66,20 +70,30 @@ pub enum Moving {
 impl<'a> Figure<'a> {
     /// Replays a text. It fails, with the reason, if that text has no such figure.
     pub fn of(draft: &'a Draft, moving: Moving) -> Result<Self, ReplayError> {
+        Self::with(draft, moving, &inconsistent_answers)
+    }
+
+    /// The same for a caller that loads the consistency checkers on demand.
+    fn with(draft: &'a Draft, moving: Moving, check: Check<'_>) -> Result<Self, ReplayError> {
         if let Some(reason) = obstacle(draft) {
             return Err(reason.into());
         }
-        let replay = Replay::of(draft, moving)?;
+        let replay = Replay::of(draft, moving, check)?;
         Ok(Self { draft, cast: Cast::of(draft, &replay)?, replay })
     }
 
     /// The figure with which an article opens, unless the text asks for another picture or is too large for this one.
     pub fn in_article(draft: &'a Draft) -> Option<Self> {
+        Self::in_article_with(draft, &inconsistent_answers)
+    }
+
+    /// The same for a caller that loads the consistency checkers on demand.
+    pub fn in_article_with(draft: &'a Draft, check: Check<'_>) -> Option<Self> {
         let is_cluster = draft.picture().is_none_or(|picture| picture == Picture::Cluster);
         let moving = if draft.offers().first_line.is_some() { Moving::Nothing } else { Moving::Story };
         let is_meant = is_cluster && !draft.show().is_question;
         // Whoever shows another picture instead also shows what is wrong with the text.
-        let figure = is_meant.then(|| Self::of(draft, moving).ok())??;
+        let figure = is_meant.then(|| Self::with(draft, moving, check).ok())??;
         (figure.replay.longest_scene_log <= cast::LOG_ROWS as u64).then_some(figure)
     }
 

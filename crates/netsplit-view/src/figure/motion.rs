@@ -1,15 +1,20 @@
 //! One SVG that moves by itself. It uses SMIL, because content security policies forbid inline styles, and an image runs
 //! no script. All its animations have the same duration, and without them it shows the end.
 
+use std::ops::Range;
+
 use super::cast::Cast;
+use super::film::{Film, Flight};
 use super::layout::Layout;
 use super::pace::FADE;
 use super::paint::Paint;
-use super::replay::{Film, Flight};
 use super::shapes::{LAYERS, Layer};
 use super::tokens::{route, up_to_wall};
 use crate::picture::markup::{Markup, Tag};
 use crate::svg::path_data;
+
+/// A shape that comes back is written again if more than this many have gone since.
+const REMEMBERED: usize = 200;
 
 /// The shapes that are shown from a time on, in milliseconds.
 pub(super) type Keyframe = (u32, Vec<(Layer, Markup)>);
@@ -36,34 +41,45 @@ impl Clock {
             *place == 0 || keyframes.get(place + 1).is_none_or(|next| next.0 > keyframes[*place].0)
         };
         let seen = Vec::from_iter((0..keyframes.len()).filter(is_seen).map(|place| &keyframes[place]));
-        let mut shapes: Vec<(&(Layer, Markup), Vec<bool>)> = Vec::new();
+        // Each shape, with the ranges of those states in which it is shown.
+        let mut shapes: Vec<(&(Layer, Markup), Vec<Range<usize>>)> = Vec::new();
+        // The positions of the shapes that may still come back, the most recently shown last.
+        let mut recent: Vec<usize> = Vec::new();
         for (place, (_, own)) in seen.iter().enumerate() {
             for shape in own {
-                match shapes.iter_mut().rfind(|(known, _)| *known == shape) {
-                    Some((_, is_shown)) => is_shown[place] = true,
-                    None => shapes.push((shape, (0..seen.len()).map(|other| other == place).collect())),
+                let known =
+                    recent.iter().rposition(|known| shapes[*known].0 == shape).map(|it| recent.remove(it));
+                let known = known.unwrap_or_else(|| {
+                    shapes.push((shape, Vec::new()));
+                    shapes.len() - 1
+                });
+                recent.push(known);
+                match shapes[known].1.last_mut() {
+                    Some(last) if last.end >= place => last.end = place + 1,
+                    _ => shapes[known].1.push(place..place + 1),
                 }
             }
+            recent.drain(..recent.len().saturating_sub(own.len() + REMEMBERED));
         }
         let times = Vec::from_iter(seen.iter().map(|(time, _)| *time));
         for layer in LAYERS {
-            for ((_, shape), is_shown) in shapes.iter().filter(|((own, _), _)| *own == layer) {
-                self.fading(markup, shape, &times, is_shown);
+            for ((_, shape), ranges) in shapes.iter().filter(|((own, _), _)| *own == layer) {
+                self.fading(markup, shape, &times, ranges);
             }
         }
     }
 
-    fn fading(self, markup: &mut Markup, shape: &Markup, times: &[u32], is_shown: &[bool]) {
-        if !is_shown.contains(&false) {
+    fn fading(self, markup: &mut Markup, shape: &Markup, times: &[u32], ranges: &[Range<usize>]) {
+        if ranges[0] == (0..times.len()) {
             return markup.append(shape.clone());
         }
-        let opacity = |is_shown| if is_shown { "1" } else { "0" };
-        let mut keys = vec![(0, opacity(is_shown[0]))];
-        for (two, &time) in is_shown.windows(2).zip(&times[1..]).filter(|(two, _)| two[0] != two[1]) {
-            keys.extend([(time, opacity(two[0])), (time + FADE, opacity(two[1]))]);
+        let mut keys = vec![(0, if ranges[0].start == 0 { "1" } else { "0" })];
+        let edges = ranges.iter().flat_map(|range| [(range.start, ["0", "1"]), (range.end, ["1", "0"])]);
+        for (place, [from, to]) in edges.filter(|(place, _)| (1..times.len()).contains(place)) {
+            keys.extend([(times[place], from), (times[place] + FADE, to)]);
         }
-        let group = Tag::new("g").opacity(f64::from(u8::from(is_shown[is_shown.len() - 1])));
-        markup.group(group, |markup| {
+        let stays = ranges.last().is_some_and(|last| last.end == times.len());
+        markup.group(Tag::new("g").opacity(f64::from(u8::from(stays))), |markup| {
             markup.append(shape.clone());
             markup.leaf(self.animation(Tag::new("animate").set("attributeName", "opacity"), "values", &keys));
         });
@@ -81,7 +97,8 @@ impl Clock {
             let Some(mut points) = route(cast, layout, *link) else { continue };
             // A message that a wall stops gets there earlier, and is seen to fade.
             let (mut arrival, mut gone) = (*end, end + FADE / 2);
-            if let Some((_, state)) = film.states.iter().rfind(|(at, _)| at <= start).filter(|_| *is_cut) {
+            let earlier = &film.states[..film.states.partition_point(|(at, _)| at <= start)];
+            if let Some((_, state)) = earlier.last().filter(|_| *is_cut) {
                 points = up_to_wall(&points, layout, state);
                 (arrival, gone) = (start.midpoint(*end), end + 2 * FADE);
             }

@@ -4,6 +4,7 @@ use netsplit_scenarios::sequence::{Draft, LineResult, LineStatus};
 use netsplit_scenarios::subject::Subject;
 use netsplit_sim::run::Run;
 
+use super::Setback;
 use super::change::{Before, Change, change_of_walls};
 use super::state::State;
 use crate::diagram::servers::is_script;
@@ -21,6 +22,8 @@ pub struct Outcome {
     pub is_alarm: bool,
     /// What "Why?" explains, if the figure offers that.
     pub why: Option<Subject>,
+    /// What the text blames for a request that is not served.
+    pub setback: Option<Setback>,
 }
 
 impl Outcome {
@@ -29,7 +32,7 @@ impl Outcome {
     }
 
     pub(super) fn alarm(text: String, why: Subject) -> Self {
-        Self { text, is_alarm: true, why: Some(why) }
+        Self { text, is_alarm: true, why: Some(why), setback: None }
     }
 
     /// The last caption up to a step, or else the title. A story has only the caption of that very step.
@@ -40,10 +43,9 @@ impl Outcome {
     }
 
     /// A reader knows walls, and not the lines `cut` and `heal`.
-    pub(super) fn while_playing(line: &LineResult, before: &State, now: &State) -> Self {
+    pub(super) fn while_playing(draft: &Draft, line: &LineResult, before: &State, now: &State) -> Self {
         Self::plain(
-            line.caption
-                .clone()
+            caption(draft, line)
                 .or_else(|| change_of_walls(before, now))
                 .unwrap_or_else(|| sentence_of(line)),
         )
@@ -54,12 +56,12 @@ impl Outcome {
         if let Some(heading) = line.verdict.heading() {
             let text =
                 format!("{} {heading} {}", sentence_of(line), line.gist.as_deref().unwrap_or_default());
-            return Self { text, is_alarm: true, why: None };
+            return Self { text, is_alarm: true, ..Self::default() };
         }
-        let change = Change { run, before, now };
+        let change = Change { run, draft, before, now };
         let found = change.violation().or_else(|| change.loss()).or_else(|| change.own_request());
-        let mut outcome = match (&line.caption, found) {
-            (Some(caption), _) => return Self::plain(caption.clone()),
+        let mut outcome = match (caption(draft, line), found) {
+            (Some(caption), _) => return Self::plain(caption),
             (None, Some(outcome)) => outcome,
             (None, None) if draft.is_expectation(step) && line.verdict == LineStatus::Holds => {
                 return Self::default();
@@ -70,9 +72,14 @@ impl Outcome {
         };
         let is_evident = outcome.why.is_some()
             || draft.acts(step) && change.own_request().is_none() && change.fault().is_none();
+        // No value may vanish without a word, so other news must leave room for that.
+        let discards = change.discards().filter(|_| !is_evident || draft.ends_with_tap());
+        let room = MOST_LETTERS - discards.as_ref().map_or(0, |it| it.chars().count() + 1).min(MOST_LETTERS);
         if !is_evident {
-            change.news().into_iter().for_each(|sentence| outcome.add(&sentence));
+            change.leadership().into_iter().for_each(|sentence| outcome.add_within(&sentence, room));
         }
+        let side_effects = if is_evident { Vec::new() } else { change.side_effects() };
+        discards.into_iter().chain(side_effects).for_each(|sentence| outcome.add(&sentence));
         if let Some(earlier) = change.earlier_request().filter(|_| outcome.why.is_none()) {
             outcome.add(&earlier);
         }
@@ -80,10 +87,28 @@ impl Outcome {
     }
 
     pub(super) fn add(&mut self, sentence: &str) {
-        if self.text.chars().count() + sentence.chars().count() < MOST_LETTERS {
+        self.add_within(sentence, MOST_LETTERS);
+    }
+
+    fn add_within(&mut self, sentence: &str, room: usize) {
+        if self.text.chars().count() + sentence.chars().count() < room && !self.text.contains(sentence) {
             self.text = format!("{} {sentence}", self.text);
         }
     }
+
+    /// Adds why a request is not served. Its client's mark says the rest, so that gives way if both do not fit.
+    pub(super) fn blame(&mut self, sentence: String, setback: Setback) {
+        self.add(&sentence);
+        if !self.text.ends_with(&sentence) {
+            self.text = sentence;
+        }
+        self.setback = Some(setback);
+    }
+}
+
+/// In a figure with offers, a caption tells the reader what to press, and so is not about its line.
+fn caption(draft: &Draft, line: &LineResult) -> Option<String> {
+    line.caption.clone().filter(|_| draft.offers().first_line.is_none_or(|first| line.number > first))
 }
 
 fn sentence_of(line: &LineResult) -> String {
@@ -108,6 +133,6 @@ fn told_by_player(draft: &Draft, step: usize, change: &Change<'_>) -> String {
 }
 
 /// A reader of a figure has not got the paper at hand.
-fn without_section(sentence: &str) -> String {
+pub(super) fn without_section(sentence: &str) -> String {
     sentence.split_once(" (§").map_or_else(|| sentence.to_owned(), |(words, _)| format!("{words}."))
 }

@@ -1,33 +1,31 @@
-//! Replays a sequence for its figure. A line that moves is followed step by step, because a message can be read only
-//! while it is in flight.
+//! The states of a figure, from the tape of its lines. Only a line that moves is recorded.
+
+use std::cell::{LazyCell, OnceCell};
 
 use netsplit_checkers::history::Row;
 use netsplit_scenarios::open::open_read;
 use netsplit_scenarios::sequence::{Draft, LineResult, LineStatus};
-use netsplit_sim::describe::notation;
-use netsplit_sim::event::{EventKind, Fate as Delivery, Loss, Sent};
+use netsplit_sim::describe::{Window, notation};
+use netsplit_sim::event::EventKind;
 use netsplit_sim::history::OpRow;
-use netsplit_sim::id::{Link, Step};
-use netsplit_sim::intervention::{Intervention, Scheduled};
-use netsplit_sim::run::{Run, Status};
+use netsplit_sim::id::{NodeId, Step};
+use netsplit_sim::intervention::Intervention;
+use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 
 use super::Moving;
 use super::change::Before;
+use super::film::{Film, Shot};
 use super::outcome::Outcome;
-use super::pace::Pace;
-use super::responders;
 use super::state::{Card, ClientResult, Ending, Responders, State};
-use super::tokens::Token;
 use crate::diagram::servers::is_script;
-use crate::diagram::story::{Fate, Message};
 use crate::diagram::wording;
 use crate::sequence::ReplayError;
-use crate::sequence::selection::{self, Recorded};
-
-/// A story stays at a result for so many milliseconds, and then for each of its letters.
-const READING: [u32; 2] = [900, 25];
-const LONGEST_READING: u32 = 6_000;
+use crate::sequence::anomalies::{Check, needs_check};
+use crate::sequence::selection::Recorded;
+use crate::stage::held_values::ValueColours;
+use crate::tape::recorder::Recorder;
+use crate::tape::snapshots::ServerState;
 
 /// All that a figure needs of its run.
 pub(super) struct Replay {
@@ -40,307 +38,248 @@ pub(super) struct Replay {
     pub(super) film: Film,
 }
 
-/// What moves, in milliseconds of the reader's time.
-#[derive(Default)]
-pub(super) struct Film {
-    /// Each state, from the time at which it begins.
-    pub(super) states: Vec<(u32, State)>,
-    pub(super) flights: Vec<Flight>,
-    /// Each sentence, from the time at which it begins.
-    pub(super) cues: Vec<(u32, Outcome)>,
-    pub(super) duration: u32,
-}
-
-/// A message that is drawn.
-pub(super) struct Flight {
-    pub(super) link: Link,
-    pub(super) token: Token,
-    pub(super) period: [u32; 2],
-    /// Whether a wall stops it.
-    pub(super) is_cut: bool,
-}
-
-/// What one line has done, in the time of the run.
-#[derive(Default)]
-struct Take {
-    states: Vec<(SimTime, State)>,
-    messages: Vec<Recorded>,
-    /// For each of those, its look and its times.
-    flights: Vec<(Token, [SimTime; 2])>,
-    /// For each step, the message that it handles. A disk's report continues the step that has written.
-    handled: Vec<(Step, usize)>,
-}
-
 struct Player<'a> {
     draft: &'a Draft,
-    run: Box<dyn Run>,
+    check: Check<'a>,
+    recorder: Recorder,
+    /// In the order of the tape.
+    messages: Vec<Recorded>,
+    /// Its cards have only the ends of their logs.
     state: State,
-    /// The step up to which the state shows the run.
-    shown: Option<Step>,
+    /// The step up to which the state has the clients' results.
+    shown: Step,
+    /// The rows of the history that only a checker finds wrong.
+    inconsistent: OnceCell<Vec<Row>>,
     film: Film,
 }
 
 impl Replay {
-    pub(super) fn of(draft: &Draft, moving: Moving) -> Result<Self, ReplayError> {
+    pub(super) fn of(draft: &Draft, moving: Moving, check: Check<'_>) -> Result<Self, ReplayError> {
         let run = open_read(&draft.played().record)?;
         let (names, _in_sentences) = (run.names().cloned(), run.use_names());
-        let player = Player { draft, run, state: State::default(), shown: None, film: Film::default() };
-        notation::with(names.as_ref(), || player.play_all(moving))
+        notation::with(names.as_ref(), || {
+            let player = Player {
+                draft,
+                check,
+                recorder: Recorder::new(run),
+                messages: Vec::new(),
+                state: State::default(),
+                shown: Step(0),
+                inconsistent: OnceCell::new(),
+                film: Film::default(),
+            };
+            player.play_all(moving)
+        })
     }
 }
 
 impl Player<'_> {
+    fn run(&self) -> &dyn Run {
+        &*self.recorder.run
+    }
+
     fn play_all(mut self, moving: Moving) -> Result<Replay, ReplayError> {
         let draft = self.draft;
         let (last, scene_steps) = (draft.steps().len(), draft.scene_steps());
-        let opening = draft.show().opening_line.filter(|_| draft.offers().first_line.is_none());
+        let has_offers = draft.offers().first_line.is_some();
         let is_silent = |step: &usize| {
             draft.is_expectation(*step)
                 && draft
                     .result(*step)
                     .is_some_and(|it| it.verdict == LineStatus::Holds && it.caption.is_none())
         };
+        let opening = draft.show().opening_line.filter(|_| !has_offers);
         let opening = opening.map_or(last, |line| draft.step_at_line(line));
         let opening = (1..=opening).rfind(|step| !is_silent(step)).unwrap_or(0);
-        self.observe()?;
+        self.catch_up()?;
         let mut scene = vec![self.state.clone()];
         let mut at_rest = (self.state.clone(), Outcome::of_scene(draft, 0));
         for (step, line) in (1..).zip(draft.steps()) {
             let is_last_tap = step == opening && step > scene_steps + 1;
             let is_moving = match moving {
-                Moving::Story => step > draft.first_step(),
+                Moving::Story => step > draft.first_step() && step != scene_steps + 1,
                 Moving::LastTap => is_last_tap,
                 Moving::Nothing => false,
             };
             let is_told = is_moving || step == opening;
-            let before = if is_told { Some(self.before()?) } else { None };
-            let is_news = |row| before.as_ref().is_some_and(|before| !before.gone.contains(&row));
-            let take = if is_moving { Some(self.follow(line, &is_news)?) } else { None };
-            self.run.seek(line.period[1])?;
             // Of the earlier taps, only the end matters.
-            if step <= scene_steps || is_told {
-                self.observe()?;
-                self.state.mark_losses(&*self.run, &is_news);
+            if !is_told && step > scene_steps && step + 1 != opening && moving != Moving::Story {
+                continue;
             }
-            if step <= scene_steps && draft.offers().first_line.is_some() {
+            let first_state = self.state.clone();
+            let before = is_told.then(|| Before::new(self.run(), self.with_longer_logs()));
+            let is_news = |row| before.as_ref().is_some_and(|before| !before.gone.contains(&row));
+            let shot = if is_moving { Some(self.film_line(line, &is_news)?) } else { None };
+            if !is_moving {
+                self.pass_over(step, line)?;
+                self.state.mark_losses(&*self.recorder.run, &is_news);
+            }
+            if step <= scene_steps && has_offers {
                 self.state.forget_successes(draft.counts_answers());
             }
             scene.extend((step <= scene_steps).then(|| self.state.clone()));
             let Some(before) = before else { continue };
-            let outcome = Outcome::of_line(draft, step, &*self.run, &before, &self.state);
-            if step == opening {
-                let of_scene =
-                    Some(Outcome::of_scene(draft, step)).filter(|it| !is_last_tap && !it.text.is_empty());
-                at_rest = (self.state.clone(), of_scene.unwrap_or_else(|| outcome.clone()));
+            let now = self.with_longer_logs();
+            let outcome = Outcome::of_line(draft, step, self.run(), &before, &now);
+            if let Some(shot) = shot {
+                let during = Outcome::while_playing(draft, line, &before.state, &now);
+                self.film.add(first_state, shot, during, outcome.clone(), moving);
             }
-            if let Some(take) = take {
-                let during = Outcome::while_playing(line, &before.state, &self.state);
-                self.film.add(before.state, take, during, outcome, moving);
+            if step == opening {
+                // A movie has no buttons, of which the caption of a scene speaks.
+                let has_caption = !(is_last_tap || has_offers && moving == Moving::Story);
+                let of_scene =
+                    Some(Outcome::of_scene(draft, step)).filter(|it| has_caption && !it.text.is_empty());
+                at_rest = (now, of_scene.unwrap_or(outcome));
             }
         }
+        self.recorder.run.seek(draft.steps().last().map_or(SimTime::ZERO, |line| line.period[1]))?;
         let logs = scene.iter().flat_map(|state| &state.cards).filter_map(|card| card.log.last());
         let longest_scene_log = logs.map(|entry| entry.index).max().unwrap_or(0);
         let (at_rest, outcome) = at_rest;
-        Ok(Replay { run: self.run, scene, longest_scene_log, at_rest, outcome, film: self.film })
+        Ok(Replay { run: self.recorder.run, scene, longest_scene_log, at_rest, outcome, film: self.film })
     }
 
-    fn before(&mut self) -> Result<Before, ReplayError> {
-        self.observe()?;
-        self.state.mark_losses(&*self.run, &|_| false);
-        Ok(Before::new(&*self.run, self.state.clone()))
+    /// The state for a sentence, which may be about more entries than a card has room for.
+    fn with_longer_logs(&self) -> State {
+        let (run, mut state) = (self.run(), self.state.clone());
+        let colours = LazyCell::new(|| ValueColours::of_run(run));
+        for (server, card) in run.topology().servers().zip(&mut state.cards) {
+            if card.log.first().is_some_and(|entry| entry.index > 1) {
+                *card = Card::of(run, &ServerState::of(run, server, Window::END), &colours);
+                card.follow_commits(run, run.now());
+            }
+        }
+        state
+    }
+
+    /// Goes to the end of a line. The tape is kept only if a later line may deliver one of its messages.
+    fn pass_over(&mut self, step: usize, line: &LineResult) -> Result<(), ReplayError> {
+        if (step + 1..=self.draft.steps().len()).any(|later| self.draft.delivers(later)) {
+            self.recorder.record(line.period[1])?;
+            Shot::default().add_flights(&self.recorder, line, &mut self.messages);
+        } else {
+            self.recorder.skip(line.period[1])?;
+            self.messages.clear();
+        }
+        self.catch_up()
     }
 
     /// Brings the state up to the cursor.
-    fn observe(&mut self) -> Result<(), ReplayError> {
-        let (run, state) = (&*self.run, &mut self.state);
-        let since = self.shown.replace(run.step());
-        state.cards.resize(run.topology().servers.into(), Card::default());
-        for (server, card) in run.topology().servers().zip(&mut state.cards) {
-            if Some(run.changed_at(server)) > since || run.status(server) != card.status {
-                *card = Card::of(run, server)?;
-            }
-            card.follow_commits(run);
-        }
-        let links = run.walls().into_iter().flat_map(|(_, links)| links);
-        state.cuts.clear();
-        state.cuts.extend(links.filter(|link| !link.from.is_client() && !link.to.is_client()));
-        let changed_at = |row: &OpRow| row.returned_by(run.step()).map_or(row.invoked, |(at, _)| at).step;
-        let is_reported = |row: &&OpRow| {
-            run.extension()
-                .sequence
-                .as_ref()
-                .is_none_or(|it| !it.has_led_to_logs(row.invoked.time, run.now()))
-        };
-
-        for row in run.history().iter().filter(|row| Some(changed_at(row)) > since).filter(is_reported) {
-            let result = ClientResult::of(run, row);
-            let has_succeeded = !matches!(result.ending, Ending::Waits | Ending::Refused | Ending::NoAnswer);
-            // A read is compared with the write before it, and says nothing about a later one.
-            state.answered.retain(|other| !other.is_read && row.operation.is_read());
-            state
-                .answered
-                .extend((has_succeeded && !is_script(run)).then(|| responders::of(run, row)).flatten());
-            state.results.retain(|other| other.client != row.client);
-            state.results.push(result);
-        }
-        if !self.draft.counts_answers() {
-            state.answered.retain(|responders| is_latest_news(run, responders));
-        }
+    fn catch_up(&mut self) -> Result<(), ReplayError> {
+        let run = &*self.recorder.run;
+        let colours = ValueColours::of_run(run);
+        self.state.cards = self.recorder.servers.iter().map(|state| Card::of(run, state, &colours)).collect();
+        self.state.cards.iter_mut().for_each(|card| card.follow_commits(run, run.now()));
+        self.state.follow_walls(run);
+        self.follow_requests(self.run().step())?;
+        self.show_waiting();
         Ok(())
     }
 
-    fn follow(&mut self, line: &LineResult, is_news: &dyn Fn(Row) -> bool) -> Result<Take, ReplayError> {
-        let mut take = Take::default();
-        let waited = self.state.results.clone();
-        while self.run.next_at().is_some_and(|next| next <= line.period[1]) {
-            self.run.step_forward()?;
-            let before = self.state.clone();
-            self.observe()?;
-            let has_changed = before != self.state;
-            take.states.extend(has_changed.then(|| (self.run.now(), self.without_own_wait(&waited))));
-            let is_unattended = line.runs_after.is_some_and(|last| self.run.step() > last);
-            take.record_step(&*self.run, has_changed, is_unattended);
+    fn film_line(&mut self, line: &LineResult, is_news: &dyn Fn(Row) -> bool) -> Result<Shot, ReplayError> {
+        let steps = self.recorder.record(line.period[1])?;
+        let colours = ValueColours::of_run(self.run());
+        let mut shot = Shot::default();
+        let mut filmed = self.state.clone();
+        for (step, changes) in steps {
+            let (run, event) = (&*self.recorder.run, self.recorder.tape.event(step));
+            for (server, state) in &changes {
+                self.state.cards[usize::from(server.index())] = Card::of(run, state, &colours);
+            }
+            self.state.cards.iter_mut().for_each(|card| card.follow_commits(run, event.time));
+            let is_intervention = matches!(event.kind, Some(EventKind::Intervene { .. }));
+            if is_intervention {
+                self.state.follow_walls(run);
+            }
+            if is_intervention || event.node.is_some_and(NodeId::is_client) {
+                self.follow_requests(step)?;
+            }
+            if self.state != filmed {
+                filmed.clone_from(&self.state);
+                shot.states.push((step, event.time, filmed.clone()));
+            }
         }
-        selection::complete_exchanges(&mut take.messages, 0);
-        let filmed = self.without_own_wait(&waited);
-        self.state.mark_losses(&*self.run, is_news);
+        shot.add_flights(&self.recorder, line, &mut self.messages);
+        // While its request is seen to fly, a client need not say that it waits.
+        self.show_waiting();
+        self.state.mark_losses(&*self.recorder.run, is_news);
         if self.state != filmed {
-            take.states.push((self.run.now(), self.state.clone()));
+            let end = self.run().moment(self.run().step());
+            shot.states.push((end.step, end.time, self.state.clone()));
         }
-        Ok(take)
+        Ok(shot)
     }
 
-    /// While its request is seen to fly, a client need not say that it waits.
-    fn without_own_wait(&self, earlier: &[ClientResult]) -> State {
-        let mut state = self.state.clone();
-        state.results.retain(|result| result.ending != Ending::Waits || earlier.contains(result));
-        state
+    /// The requests that the author has asked for, with their rows.
+    fn requests(run: &dyn Run) -> impl DoubleEndedIterator<Item = (Row, &OpRow)> {
+        let sequence = run.extension().sequence.as_ref();
+        let is_own =
+            move |row: &OpRow| sequence.is_none_or(|it| !it.has_led_to_logs(row.invoked.time, run.now()));
+        run.history().iter().enumerate().filter(move |(_, row)| is_own(row))
+    }
+
+    /// Applies what the clients have begun and have learnt up to a step.
+    fn follow_requests(&mut self, step: Step) -> Result<(), ReplayError> {
+        let (run, since) = (&*self.recorder.run, std::mem::replace(&mut self.shown, step));
+        let is_new = |at: Step| since < at && at <= step;
+        let has_brackets = LazyCell::new(|| self.draft.counts_answers());
+        for (number, row) in Self::requests(run) {
+            let has_ended = row.returned.as_ref().is_some_and(|(end, _)| is_new(end.step));
+            if !has_ended && !is_new(row.invoked.step) {
+                continue;
+            }
+            // Brackets compare a read with the write before it. They say nothing about a later one.
+            self.state.answered.retain(|other| *has_brackets && !other.is_read && row.operation.is_read());
+            self.state.results.retain(|other| other.client != row.client);
+            if has_ended {
+                let mut result = ClientResult::of(run, row);
+                if result.ending == Ending::Read && self.inconsistent()?.contains(&number) {
+                    result.ending = Ending::Inconsistent;
+                }
+                let has_succeeded = !matches!(result.ending, Ending::Refused | Ending::NoAnswer);
+                self.state
+                    .answered
+                    .extend((has_succeeded && !is_script(run)).then(|| Responders::of(run, row)).flatten());
+                self.state.results.push(result);
+            }
+        }
+        // After a further fault, the marks of those who have answered would seem to be about that.
+        self.state
+            .answered
+            .retain(|responders| last_fault(run, step) <= Some(responders.ended) || *has_brackets);
+        Ok(())
+    }
+
+    /// The history is checked once, as a whole, and only if it has a read that looks right.
+    fn inconsistent(&self) -> Result<&[Row], ReplayError> {
+        if let Some(rows) = self.inconsistent.get() {
+            return Ok(rows);
+        }
+        let mut end = self.run().fork();
+        end.seek(end.until())?;
+        let rows = if needs_check(self.draft, &*end) { (self.check)(self.draft, &*end) } else { Vec::new() };
+        Ok(self.inconsistent.get_or_init(|| rows))
+    }
+
+    fn show_waiting(&mut self) {
+        let run = &*self.recorder.run;
+        for (_, row) in Self::requests(run).filter(|(_, row)| row.returned_by(run.step()).is_none()) {
+            if self.state.results.iter().all(|result| result.client != row.client) {
+                self.state.results.push(ClientResult::of(run, row));
+            }
+        }
     }
 }
 
-/// After a further fault, the marks of those who have answered would seem to be about that.
-fn is_latest_news(run: &dyn Run, responders: &Responders) -> bool {
-    let is_fault = |it: &&Scheduled| {
-        wording::fault(&it.what).is_some()
-            || matches!(it.what, Intervention::SetWall(..) | Intervention::RemoveWall(_))
+/// When a server or a wall last came or went, up to a step.
+fn last_fault(run: &dyn Run, step: Step) -> Option<SimTime> {
+    let is_fault = |what: &Intervention| {
+        wording::fault(what).is_some()
+            || matches!(what, Intervention::SetWall(..) | Intervention::RemoveWall(_))
     };
-    run.fault_schedule()[..run.applied()]
-        .iter()
-        .rfind(is_fault)
-        .is_none_or(|fault| fault.at <= responders.ended)
-}
-
-impl Take {
-    fn record_step(&mut self, run: &dyn Run, has_changed: bool, is_unattended: bool) {
-        let Some(event) = run.event(run.step()) else { return };
-        let position = |id| self.messages.iter().rposition(|it| it.message.id == id);
-        let handled = match event.kind {
-            EventKind::Deliver { message, .. } => position(message),
-            EventKind::Durable { .. } => {
-                self.handled.iter().rfind(|(step, _)| Some(*step) == event.cause).map(|(_, index)| *index)
-            }
-            _ => None,
-        };
-        self.handled.extend(handled.map(|index| (event.step, index)));
-        if let Some(index) = handled.filter(|_| has_changed) {
-            selection::explain(&mut self.messages, index);
-        }
-        // What an answer means is known once its client has it.
-        let ended = run
-            .history()
-            .iter()
-            .rfind(|row| row.returned_by(event.step).is_some_and(|(at, _)| at.step == event.step));
-        if let Some((index, row)) = handled.zip(ended) {
-            self.flights[index].0 = Token::of_answer(run, row);
-        }
-        for sent in run.changed(event.step) {
-            self.retime(run, sent);
-        }
-        for sent in run.sent(event.step) {
-            let recorded = self.recorded(run, sent, handled, is_unattended);
-            // A timer that makes a server stand explains what it sends, even if nobody hears that.
-            let is_drawn = recorded.is_drawn || has_changed && handled.is_none() && !recorded.is_routine;
-            self.messages.push(Recorded { is_drawn, ..recorded });
-            self.flights.push((Token::of(run, sent), [run.now(), sent.deliver_at]));
-        }
-    }
-
-    /// A line withholds a message as soon as it is sent, and may deliver one that an earlier line has withheld.
-    fn retime(&mut self, run: &dyn Run, sent: &Sent) {
-        let arrives = sent.fate == Delivery::Deliver && sent.deliver_at <= run.until();
-        match self.messages.iter_mut().rfind(|it| it.message.id == sent.id) {
-            Some(recorded) if !arrives => recorded.message.fate = Fate::Withheld,
-            None if arrives => {
-                self.messages.push(Recorded { is_drawn: true, ..self.recorded(run, sent, None, false) });
-                self.flights.push((Token::of(run, sent), [run.now(), sent.deliver_at]));
-            }
-            _ => {}
-        }
-    }
-
-    fn recorded(&self, run: &dyn Run, sent: &Sent, cause: Option<usize>, is_unattended: bool) -> Recorded {
-        let (facts, script) = (run.facts(), run.checks().script());
-        let link = sent.id.link;
-        let is_routine = facts.sequences().routine.contains(&sent.kind);
-        let is_answer = facts.sequences().answers.contains(&sent.kind)
-            || script.as_ref().is_some_and(|it| it.is_answer(sent.id));
-        let answers_routine = is_answer && cause.is_some_and(|cause| self.messages[cause].is_routine);
-        let is_relay = cause.is_some_and(|cause| self.messages[cause].kind == sent.kind)
-            && script.as_ref().is_some_and(|it| it.is_relayed(sent.id));
-        let is_of_client = link.from.is_client() || link.to.is_client();
-        let fate = match sent.fate {
-            Delivery::Deliver if run.status(link.to) == Status::Crashed => Fate::Missed,
-            Delivery::Deliver => Fate::Arrives,
-            Delivery::Held | Delivery::Lost(Loss::Cut) => Fate::Cut,
-            Delivery::Lost(_) => Fate::Withheld,
-        };
-        Recorded {
-            message: Message { id: sent.id, label: String::new(), group: 0, fate },
-            kind: sent.kind,
-            sent_in: run.step(),
-            section: 0,
-            cause,
-            is_answer,
-            is_routine,
-            is_relay,
-            is_in_wait: is_unattended,
-            is_named: false,
-            is_drawn: is_of_client || !(is_unattended || is_routine || answers_routine || is_relay),
-        }
-    }
-}
-
-impl Film {
-    /// Adds a line, with what is said while it plays and afterwards. A story leaves time to read that.
-    fn add(&mut self, before: State, take: Take, during: Outcome, after: Outcome, moving: Moving) {
-        let is_drawn = |it: &Recorded| {
-            it.is_drawn
-                && it.message.fate != Fate::Withheld
-                && it.message.id.link.from != it.message.id.link.to
-        };
-        let drawn =
-            Vec::from_iter(take.messages.into_iter().zip(take.flights).filter(|(it, _)| is_drawn(it)));
-        let periods = Vec::from_iter(drawn.iter().map(|(_, (_, period))| *period));
-        let pace = Pace::of(take.states.iter().map(|(at, _)| *at), &periods);
-        if self.states.is_empty() {
-            self.states.push((0, before));
-        }
-        let start = self.duration;
-        self.states.extend(take.states.into_iter().map(|(at, state)| (start + pace.at(at), state)));
-        self.flights.extend(drawn.into_iter().map(|(recorded, (token, period))| Flight {
-            link: recorded.message.id.link,
-            token,
-            period: period.map(|at| start + pace.at(at)),
-            is_cut: recorded.message.fate == Fate::Cut,
-        }));
-        self.duration += pace.end();
-        if pace.end() > 0 {
-            self.cues.push((start, during));
-        }
-        if moving == Moving::Story && !after.text.is_empty() {
-            let reading = (READING[0] + READING[1] * after.text.chars().count() as u32).min(LONGEST_READING);
-            self.cues.push((self.duration, after));
-            self.duration += reading;
-        }
-    }
+    let mut faults = (0..run.applied()).filter(|entry| is_fault(&run.fault_schedule()[*entry].what)).rev();
+    faults
+        .find_map(|entry| run.outcome(entry).map(|it| it.moment).filter(|at| at.step <= step))
+        .map(|at| at.time)
 }

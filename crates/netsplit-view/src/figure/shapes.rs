@@ -131,7 +131,7 @@ impl<'a> Shapes<'a> {
         let colour = match result.ending {
             Ending::Done | Ending::Read => GOOD,
             Ending::Waits => SOFT,
-            Ending::Lost | Ending::Stale | Ending::Older | Ending::Refused | Ending::NoAnswer => BAD,
+            _ => BAD,
         };
         let mut words = result.ending.words();
         let mut tile =
@@ -141,7 +141,7 @@ impl<'a> Shapes<'a> {
         };
         if tile.is_some_and(|(_, width)| needed(words, width) > most) {
             match result.ending {
-                Ending::Read | Ending::Stale | Ending::Older => words = "",
+                Ending::Read | Ending::Stale | Ending::Older | Ending::Inconsistent => words = "",
                 _ => tile = None,
             }
         }

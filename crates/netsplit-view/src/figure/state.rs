@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use netsplit_checkers::history::Row;
-use netsplit_scenarios::assessment::{Writes, goes_back, missed_write, stored};
+use netsplit_scenarios::assessment::{Writes, goes_back, missed_write};
 use netsplit_sim::describe::state_facts::{EntryKind, ServerFacts};
-use netsplit_sim::describe::{LogCell, Tone, Window, shown_key, shown_value};
+use netsplit_sim::describe::{LogCell, Tone, shown_key, shown_value};
 use netsplit_sim::history::{OpRow, Operation, Outcome, Value};
 use netsplit_sim::id::{Link, NodeId};
 use netsplit_sim::run::{Run, Status};
@@ -14,10 +14,10 @@ use netsplit_words::say;
 
 use crate::diagram::answers::{self, has_one_key};
 use crate::diagram::servers;
-
-use crate::sequence::ReplayError;
 use crate::stage::held_values::ValueColours;
 use crate::stage::logs;
+use crate::tape::Tape;
+use crate::tape::snapshots::ServerState;
 
 /// All that can change.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -43,7 +43,7 @@ pub struct Card {
     pub is_candidate: bool,
     /// Its term or its ballot, in words.
     pub epoch: Option<String>,
-    /// Its whole log.
+    /// The end of its log.
     pub log: Vec<Entry>,
     /// What it holds under each key. One that is down has what it would restart with.
     pub values: Vec<Tile>,
@@ -105,6 +105,8 @@ pub enum Ending {
     Stale,
     /// The read has returned an older value than an earlier read.
     Older,
+    /// The read has returned what no order of the requests explains, in another way.
+    Inconsistent,
     /// It has not taken effect, and never will.
     Refused,
     /// Its outcome is unknown.
@@ -131,6 +133,12 @@ impl State {
         self.answered.retain(|_| keeps_responders);
     }
 
+    pub(super) fn follow_walls(&mut self, run: &dyn Run) {
+        let links = run.walls().into_iter().flat_map(|(_, links)| links);
+        self.cuts.clear();
+        self.cuts.extend(links.filter(|link| !link.from.is_client() && !link.to.is_client()));
+    }
+
     /// Marks the clients whose writes are gone. A later request of the client hides that, unless the loss `is_news`.
     pub(super) fn mark_losses(&mut self, run: &dyn Run, is_news: &dyn Fn(Row) -> bool) {
         let latest = |client: NodeId| run.history().iter().rposition(|row| row.client == client);
@@ -147,6 +155,20 @@ impl State {
                 self.results.push(ClientResult { ending: Ending::Lost, ..ClientResult::of(run, write) });
             }
         }
+    }
+}
+
+impl Responders {
+    /// Those of a request that has succeeded.
+    pub(super) fn of(run: &dyn Run, row: &OpRow) -> Option<Self> {
+        let (coordinator, others) = Tape::of_request(run, row).responders(run, row)?;
+        // With fewer replicas than servers, a coordinator may be none of them.
+        let is_replica =
+            run.replicas().get(&row.operation.key).is_none_or(|held| held.contains_key(&coordinator));
+        let mut servers = BTreeSet::new();
+        servers.extend(others.into_iter().chain(is_replica.then_some(coordinator)));
+        let ended = row.returned.as_ref()?.0.time;
+        Some(Self { client: row.client, is_read: row.operation.is_read(), servers, ended })
     }
 }
 
@@ -171,6 +193,7 @@ impl Ending {
             Self::Read => say!("read"),
             Self::Stale => say!("stale"),
             Self::Older => say!("older"),
+            Self::Inconsistent => say!("wrong"),
             Self::Refused => say!("refused"),
             Self::NoAnswer => say!("no answer"),
         }
@@ -209,23 +232,25 @@ impl Tile {
         match row.returned_by(run.step()).map(|(_, outcome)| outcome) {
             _ if !row.operation.is_read() => Some(Self::of_operation(run, &row.operation)),
             Some(Outcome::Ok(value)) => Some(Self::of_value(run, answers::answer(run, row), value)),
-            Some(Outcome::Many(all)) => Some(Self::of_values(run, answers::answer(run, row), &all)),
+            Some(Outcome::Many(all)) => {
+                Some(Self::of_values(answers::answer(run, row), &all, &ValueColours::of_run(run)))
+            }
             None | Some(Outcome::Fail | Outcome::Info) => None,
         }
     }
 
-    fn of_key(run: &dyn Run, key: u32, held: &[i64]) -> Self {
+    fn of_key(run: &dyn Run, key: u32, held: &[i64], colours: &ValueColours) -> Self {
         match answers::values(held) {
-            Some(label) if has_one_key(run) => Self::of_values(run, label, held),
-            Some(label) => Self::of_values(run, format!("{}={label}", shown_key(key)), held),
+            Some(label) if has_one_key(run) => Self::of_values(label, held, colours),
+            Some(label) => Self::of_values(format!("{}={label}", shown_key(key)), held, colours),
             None => Self::default(),
         }
     }
 
     /// Siblings have no colour, because that of either would suggest a winner.
-    fn of_values(run: &dyn Run, label: String, values: &[i64]) -> Self {
+    fn of_values(label: String, values: &[i64], colours: &ValueColours) -> Self {
         if let [only] = *values {
-            Self::of_value(run, label, Value::Number(only))
+            Self::coloured(label, Value::Number(only), colours)
         } else {
             Self::plain(label)
         }
@@ -243,35 +268,34 @@ impl ClientResult {
 }
 
 impl Card {
-    pub(super) fn of(run: &dyn Run, server: NodeId) -> Result<Self, ReplayError> {
-        let view = run.node_in(server, Window::ALL);
-        let facts = run.state_facts().server(server, &view);
-        let status = run.status(server);
+    pub(super) fn of(run: &dyn Run, state: &ServerState, colours: &ValueColours) -> Self {
+        let ServerState { status, ref facts, .. } = *state;
         let has_log = run.facts().sequences().consensus.is_some();
-        let cells = view.logs().flat_map(|log| &log.entries).filter(|_| has_log);
+        let cells = state.entries.iter().filter(|_| has_log);
         let details = facts.details.iter().filter(|it| servers::is_script(run) && !it.is_unset);
-        let colours = ValueColours::of_run(run);
         let has_role = status != Status::Crashed;
-        let held = if run.facts().shows_replicas() && !has_log { held(run, server)? } else { Vec::new() };
-        let writes = |(key, values): &(u32, Vec<i64>)| {
+        let keys = run.names().map_or(0, |names| names.keys.len()).max(1) as u32;
+        let keys = (0..keys).filter(|_| run.facts().shows_replicas() && !has_log);
+        let held = Vec::from_iter(keys.map(|key| (key, state.values_of(key).unwrap_or_default())));
+        let writes = |(key, values): &(u32, &[i64])| {
             Vec::from_iter(values.iter().map(|it| Operation::write(*key, *it)))
         };
         // The coordinator of a request leads nobody.
-        let leads = run.facts().has_cluster_leader() && run.facts().is_leader(view.role);
+        let leads = run.facts().has_cluster_leader() && run.facts().is_leader(state.role);
         let is_leader = has_role && leads && !facts.has_evident_role;
         // The role may be all of a script's state, as in two-phase commit. Beside other state, a plain one says little.
         let may_show_role = servers::is_script(run) && !run.facts().shows_replicas() && !is_leader;
-        let role = run.about().roles.get(usize::from(view.role));
+        let role = run.about().roles.get(usize::from(state.role));
         let role = role.filter(|_| has_role && may_show_role && !facts.has_evident_role);
         let role = role.filter(|role| role.tone != Tone::Plain || details.clone().next().is_none());
         let role = role.map(|role| role.name.to_owned());
-        Ok(Self {
+        Self {
             status,
             is_leader,
-            is_candidate: has_role && has_log && run.facts().is_candidate(view.role),
+            is_candidate: has_role && has_log && run.facts().is_candidate(state.role),
             epoch: servers::epoch_name(run).zip(facts.epoch).map(|(name, epoch)| format!("{name} {epoch}")),
-            log: cells.map(|cell| Entry::of(run, cell, &facts, &colours)).collect(),
-            values: held.iter().map(|(key, values)| Tile::of_key(run, *key, values)).collect(),
+            log: cells.map(|cell| Entry::of(run, cell, facts, colours)).collect(),
+            values: held.iter().map(|(key, values)| Tile::of_key(run, *key, values, colours)).collect(),
             writes: held.iter().flat_map(writes).collect(),
             fields: if servers::is_script(run) {
                 facts.details.len() + usize::from(role.is_some())
@@ -279,14 +303,19 @@ impl Card {
                 0
             },
             details: role.into_iter().chain(details.map(|detail| detail.text.clone())).collect(),
-        })
+        }
     }
 
     /// An entry is final once any server has committed it.
-    pub(super) fn follow_commits(&mut self, run: &dyn Run) {
+    pub(super) fn follow_commits(&mut self, run: &dyn Run, now: SimTime) {
         for Entry { index, epoch, operation, tile } in &mut self.log {
-            tile.is_open = tile.is_open && !logs::has_committed(run, *index, *epoch, *operation);
+            tile.is_open = tile.is_open && !logs::has_committed(run, *index, *epoch, *operation, now);
         }
+    }
+
+    /// Whether it shows a write, as a value or in its log.
+    pub(super) fn has(&self, write: &Operation) -> bool {
+        self.writes.contains(write) || self.log.iter().any(|entry| entry.operation == Some(*write))
     }
 
     /// What a card says besides its name.
@@ -308,6 +337,8 @@ impl Card {
         let values = self.values.iter().map(|tile| tile.label.clone()).filter(|label| !label.is_empty());
         let mut parts =
             Vec::from_iter(self.condition().map(str::to_owned).into_iter().chain(self.epoch.clone()));
+        let earlier = self.log.first().map(|first| first.index - 1).filter(|count| *count > 0);
+        parts.extend(earlier.map(|count| format!("+{count}")));
         parts.extend(entries.chain(values).chain(self.details.iter().cloned()));
         if parts.is_empty() { say!("empty").to_owned() } else { parts.join(", ") }
     }
@@ -334,12 +365,4 @@ impl Entry {
             tile: Tile { is_open: !cell.settled, ..tile },
         }
     }
-}
-
-/// The values of a replica under each key of the text.
-fn held(run: &dyn Run, server: NodeId) -> Result<Vec<(u32, Vec<i64>)>, ReplayError> {
-    let replicas = if run.status(server) == Status::Crashed { stored(run)? } else { run.replicas() };
-    let of_key =
-        |key| (key, replicas.get(&key).and_then(|all| all.get(&server)).cloned().unwrap_or_default());
-    Ok((0..run.names().map_or(0, |names| names.keys.len()).max(1) as u32).map(of_key).collect())
 }

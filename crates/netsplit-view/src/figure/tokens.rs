@@ -1,7 +1,6 @@
 //! What a message looks like, and the way that it takes.
 
 use netsplit_sim::describe::display::MessageLabel;
-use netsplit_sim::event::Sent;
 use netsplit_sim::history::OpRow;
 use netsplit_sim::id::{Link, NodeId};
 use netsplit_sim::run::Run;
@@ -16,6 +15,8 @@ use crate::diagram::servers::is_script;
 use crate::diagram::wording;
 use crate::geometry::Point;
 use crate::picture::markup::{Markup, circle, path};
+use crate::tape::Flight;
+use crate::tape::snapshots::Content;
 
 const HEIGHT: f64 = 22.0;
 const WIDEST: f64 = 84.0;
@@ -33,19 +34,17 @@ pub(super) enum Token {
 }
 
 impl Token {
-    /// That of a message in flight.
-    pub(super) fn of(run: &dyn Run, sent: &Sent) -> Self {
-        let from = sent.id.link.from;
-        let request = run.history().iter().rfind(|row| row.client == from);
+    pub(super) fn of(run: &dyn Run, sent: &Flight, content: &Content) -> Self {
+        let rows = if sent.from().is_client() { run.history() } else { &[] };
+        let request = rows.iter().rfind(|row| row.client == sent.from() && row.invoked.step <= sent.sent);
         let facts = run.facts();
         let is_vote_request = facts.sequences().consensus.is_some_and(|it| it.vote_request == sent.kind);
-        match (request.map(|row| row.operation), run.display().message_label(sent.id)) {
+        match (request.map(|row| row.operation), content.label.clone()) {
             (Some(read), _) if read.is_read() => Self::Words("?".to_owned()),
             (Some(write), _) => Self::Value(Tile::of_operation(run, &write)),
             (_, MessageLabel::No) => Self::No,
-
             (_, MessageLabel::Yes | MessageLabel::Acknowledgement) => Self::Yes,
-            (None, _) if is_script(run) => Self::Words(wording::label(run, sent)),
+            (None, _) if is_script(run) => Self::Words(wording::label(run, sent, content)),
             _ if is_vote_request => Self::Words(say!("vote?").to_owned()),
             (_, MessageLabel::Carries(label, Some(value))) => Self::Value(Tile::of_value(run, label, value)),
             (_, MessageLabel::Carries(label, None) | MessageLabel::Content(label)) => Self::Words(label),
@@ -59,7 +58,7 @@ impl Token {
             Ending::Done | Ending::Lost => Self::Yes,
             Ending::Refused => Self::No,
             Ending::Waits | Ending::NoAnswer => Self::Words("?".to_owned()),
-            Ending::Read | Ending::Stale | Ending::Older => {
+            Ending::Read | Ending::Stale | Ending::Older | Ending::Inconsistent => {
                 Tile::of_request(run, row).map_or(Self::Dot, Self::Value)
             }
         }

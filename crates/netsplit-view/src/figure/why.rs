@@ -10,6 +10,7 @@ use crate::explanation::{Explanation, Unexplained};
 use crate::picture::sequence::Sheet;
 use crate::picture::{PRINT_WIDTH, Theme};
 use crate::sequence::ReplayError;
+use crate::sequence::anomalies::Check;
 
 impl Figure<'_> {
     /// Why its last line has ended as it has.
@@ -25,14 +26,13 @@ pub fn explain(text: &str, width: f64) -> Result<Value, ReplayError> {
 }
 
 /// The same with less code, unless the last line has violated a property or a consistency model.
-pub fn explain_request(text: &str, width: f64) -> Result<Option<Value>, ReplayError> {
+pub fn explain_request(text: &str, width: f64, check: Check<'_>) -> Result<Option<Value>, ReplayError> {
     let draft = Draft::new(text)?;
-    let figure = Figure::of(&draft, Moving::Nothing)?;
+    let figure = Figure::with(&draft, Moving::Nothing, check)?;
     match figure.outcome().why.as_ref().ok_or(Unexplained::Nothing)? {
-        Subject::Property(_) | Subject::Inconsistency(_) => Ok(None),
+        Subject::Property(_) | Subject::Inconsistency(_) | Subject::State(_) => Ok(None),
         subject => {
-            let explanation =
-                Explanation::of_request(figure.run(), &draft.played().record.scenario, subject)?;
+            let explanation = Explanation::of_request(figure.run(), &draft, subject)?;
             Ok(Some(answer(&explanation, width)))
         }
     }

@@ -1,6 +1,7 @@
 //! What goes wrong in a sequence's run, although its lines may hold.
 
 use netsplit_checkers::history::History;
+use netsplit_checkers::model::Model;
 use netsplit_checkers::search::{Budget, Search};
 use netsplit_checkers::verdict::{Consistency, Verdict};
 use netsplit_checkers::words;
@@ -8,7 +9,7 @@ use netsplit_scenarios::assessment::{ClientHistory, goes_back, missed_write};
 use netsplit_scenarios::registry::judge;
 use netsplit_scenarios::sequence::Draft;
 use netsplit_sim::describe::{notation, shown_value};
-use netsplit_sim::history::{Moment, OpRow};
+use netsplit_sim::history::{Function, Moment, OpRow, Outcome, Value};
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
@@ -55,8 +56,8 @@ pub fn find_with(draft: &Draft, run: &dyn Run, begin: BeginCheck<'_>) -> Vec<Ano
         found.push(Anomaly { step, cause, sentence, brief });
     };
     for (at, violation) in run.violations() {
-        let property = run.about().properties[usize::from(violation.property)].name;
-        let sentence = say!("This violates {property}.", property);
+        let property = run.about().properties[usize::from(violation.property)].title;
+        let sentence = say!("This violates “{property}”.", property);
         add(Some(*at), Cause::Property(violation.property), sentence, say!("violation"));
     }
     let end = |row: usize| Some(run.history().get(row)?.returned.as_ref()?.0);
@@ -81,6 +82,39 @@ pub fn find_with(draft: &Draft, run: &dyn Run, begin: BeginCheck<'_>) -> Vec<Ano
         }
     }
     found
+}
+
+/// [`inconsistent_answers`], or a function that loads it.
+pub type Check<'a> = &'a dyn Fn(&Draft, &dyn Run) -> Vec<usize>;
+
+/// Whether [`inconsistent_answers`] could find any. It cannot if each read of a single value is stale or has the latest
+/// acknowledged write, since the order of the requests then explains the others. So most figures need no checker.
+pub(crate) fn needs_check(draft: &Draft, run: &dyn Run) -> bool {
+    let Some(claim) = judge::headline(&draft.played().record.scenario) else { return false };
+    let result = |row: &OpRow| row.returned_by(run.step()).map(|(_, outcome)| outcome);
+    let is_plain = |(number, row): (usize, &OpRow)| match (row.operation.function, result(row)) {
+        (Function::Write, _) | (Function::Read, None | Some(Outcome::Fail | Outcome::Info)) => true,
+        (Function::Read, Some(answer)) => {
+            let is_stored = |it: &&OpRow| {
+                !it.operation.is_read()
+                    && it.operation.key == row.operation.key
+                    && matches!(result(it), Some(Outcome::Ok(_)))
+            };
+            let latest = run.history()[..number].iter().rfind(is_stored);
+            answer == Outcome::Ok(latest.map_or(Value::Absent, |it| it.operation.value))
+                || missed_write(run, row).is_some()
+        }
+        _ => false,
+    };
+    matches!(claim, Consistency::Regular(Model::Siblings) | Consistency::Linearizable(Model::Siblings))
+        || !run.history().iter().enumerate().all(is_plain)
+}
+
+/// The rows of a draft's run, up to its cursor, whose answers are not stale but still have no explanation.
+pub fn inconsistent_answers(draft: &Draft, run: &dyn Run) -> Vec<usize> {
+    let Some(claim) = judge::headline(&draft.played().record.scenario) else { return Vec::new() };
+    let rows = (0..run.history().len()).filter(|row| missed_write(run, &run.history()[*row]).is_none());
+    inconsistent(run, claim, rows.collect(), &|clients, claim| clients.begin_usual(claim, Budget::USUAL)).0
 }
 
 fn staleness(run: &dyn Run, read: &OpRow) -> Option<String> {

@@ -2,7 +2,7 @@
 //!
 //! | step | module |
 //! |---|---|
-//! | from its run to the story of a [diagram](crate::diagram) | `recording`, with `remarks` for the words beside the lines |
+//! | from its [tape](crate::tape) to the story of a [diagram](crate::diagram) | `story`, with `remarks` for the words beside the lines |
 //! | which messages are left out | `selection` |
 //! | what a question may show of it | `question` |
 //! | the picture of a transcript, which has no run | `figure`, with `events` for plain messages and `bars` for a history |
@@ -13,17 +13,15 @@ mod bars;
 mod events;
 mod figure;
 mod question;
-mod recording;
 mod remarks;
 pub(crate) mod selection;
+mod story;
 
 use netsplit_scenarios::sequence::{Draft, link};
 use netsplit_words::say;
 
+pub use crate::tape::recorder::ReplayError;
 pub use figure::Figure;
-
-/// Why the simulator could not replay a sequence.
-pub type ReplayError = Box<dyn std::error::Error + Send + Sync>;
 
 /// The link that reopens a picture. A question has none, because the page would work out its answers.
 pub(crate) fn link_to(draft: &Draft, page: &str) -> Option<String> {

@@ -1,6 +1,7 @@
 //! The words beside the lines of a sequence's diagram.
 
 use netsplit_scenarios::sequence::{Draft, LineResult, LineStatus};
+use netsplit_sim::id::Step;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
@@ -31,10 +32,9 @@ pub(super) fn folded(count: usize) -> Remark {
     ))
 }
 
-/// What a script has said in the step at the cursor.
-pub(super) fn sentences(run: &dyn Run) -> Vec<String> {
-    let notes =
-        run.notes(run.step()).iter().filter(|note| run.facts().sequences().noteworthy.contains(&note.rule));
+/// What a script has said in a step.
+pub(super) fn sentences(run: &dyn Run, step: Step) -> Vec<String> {
+    let notes = run.notes(step).iter().filter(|note| run.facts().sequences().noteworthy.contains(&note.rule));
     notes.map(|note| run.about().sentence(note)).collect()
 }
 

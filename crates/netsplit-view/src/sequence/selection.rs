@@ -4,9 +4,12 @@
 //! the way to typed logs sends. Such a message is still drawn if a line names it, or if it has led to a change that is
 //! shown.
 
+use netsplit_scenarios::sequence::LineResult;
 use netsplit_sim::id::Step;
 
 use crate::diagram::story::{Change, Event, Fate, Message, Section};
+use crate::tape::MessageIndex;
+use crate::tape::recorder::Recorder;
 
 /// A message of the run, with what decides whether it is drawn.
 pub(crate) struct Recorded {
@@ -24,6 +27,33 @@ pub(crate) struct Recorded {
     /// Whether a line delivers it, or fires the timer that sends it.
     pub(crate) is_named: bool,
     pub(crate) is_drawn: bool,
+}
+
+impl Recorded {
+    /// The next message on the tape, as far as its kind and its cause decide. It has no label and no fate yet.
+    pub(crate) fn after(earlier: &[Self], recorder: &Recorder, line: &LineResult, section: usize) -> Self {
+        let index: MessageIndex = earlier.len();
+        let (flight, content) = (&recorder.tape.messages[index], &recorder.contents[index]);
+        let cause = recorder.tape.trigger(index);
+        let is_routine = recorder.run.facts().sequences().routine.contains(&flight.kind);
+        let is_relay = content.is_relayed && cause.is_some_and(|cause| earlier[cause].kind == flight.kind);
+        let is_in_wait = line.runs_after.is_some_and(|last| flight.sent > last);
+        let question = cause.filter(|_| content.is_answer).map(|cause| &earlier[cause]);
+        let answers_routine = question.is_some_and(|it| it.is_routine && !it.is_named);
+        Self {
+            message: Message { id: flight.id, label: String::new(), group: 0, fate: Fate::Withheld },
+            kind: flight.kind,
+            sent_in: flight.sent,
+            section,
+            cause,
+            is_answer: content.is_answer,
+            is_routine,
+            is_relay,
+            is_in_wait,
+            is_named: false,
+            is_drawn: !(is_in_wait || is_routine || is_relay || answers_routine),
+        }
+    }
 }
 
 /// Draws a message that has changed something. An answer needs its question, and in a `wait` the whole exchange is

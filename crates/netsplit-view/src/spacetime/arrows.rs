@@ -2,19 +2,19 @@
 
 use netsplit_sim::describe::Tone;
 use netsplit_sim::describe::sequence_facts::SequenceFacts;
-use netsplit_sim::event::{Event, EventKind, Fate, Sent};
+use netsplit_sim::event::EventKind;
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::{MessageId, NodeId, Step};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 
-use super::VisibleRun;
 use super::bands::Walls;
 use super::course::{At, Course, End, Ended};
 use super::lanes::Lanes;
-use super::messages::Messages;
 use super::scale::Scale;
+use super::{VisibleRun, excerpt};
 use crate::geometry::Point;
+use crate::tape::{MessageIndex, Tape};
 
 /// A message.
 #[derive(Clone, Debug, PartialEq)]
@@ -79,19 +79,21 @@ pub(super) fn arrows(
     order: &Lanes,
     walls: &Walls<'_>,
 ) -> (Vec<Arrow>, Vec<Step>) {
-    let messages = Messages::new(shown, walls);
-    let weaver = ArrowBuilder { shown, scale, order, messages, holes: shown.has_holes() };
-    let (mut arrows, mut late) = (Vec::new(), Vec::new());
+    let tape = excerpt::record(shown, scale.window.from);
+    let builder = ArrowBuilder { shown, scale, order, walls, tape: &tape };
+    let mut arrows = Vec::from_iter((0..tape.messages.len()).filter_map(|index| builder.of_message(index)));
+    let mut late = Vec::new();
     for event in shown.kept() {
         let EventKind::Deliver { message, kind, .. } = event.kind else { continue };
-        match weaver.arrival(event, message, kind) {
-            Some(arrow) => arrows.push(arrow),
-            None => late.push(event.step),
+        match tape.event(event.step).delivers {
+            Some(index) if tape.messages[index].arrived == Some(event.step) => {}
+            Some(_) => late.push(event.step),
+            None => {
+                let tail =
+                    builder.arrow(message, kind, &Course::tail(message, kind, event.time), &Ended::by(event));
+                arrows.extend(tail.map(|arrow| Arrow { stub: true, ..arrow }));
+            }
         }
-    }
-    for step in (weaver.messages.earliest..shown.end.0).map(Step) {
-        let sent = shown.run.sent(step).iter();
-        arrows.extend(sent.filter_map(|row| weaver.without_arrival(step, row)));
     }
     (arrows, late)
 }
@@ -101,57 +103,28 @@ struct ArrowBuilder<'a> {
     shown: VisibleRun<'a>,
     scale: &'a Scale,
     order: &'a Lanes,
-    messages: Messages<'a>,
-    /// Whether some events in the window were evicted.
-    holes: bool,
+    walls: &'a Walls<'a>,
+    tape: &'a Tape,
 }
 
 impl ArrowBuilder<'_> {
-    /// The arrow of the message that this event delivers; `None` if the arrow already ends where the message waited.
-    fn arrival(&self, event: &Event, id: MessageId, kind: u8) -> Option<Arrow> {
-        let Some(course) = self.messages.delivered(id, event) else {
-            let arrow = self.arrow(id, kind, &Course::tail(id, kind, event.time), &Ended::by(event))?;
-            return Some(Arrow { stub: true, ..arrow });
+    /// The arrow of a message of the tape, unless it ends before the window.
+    fn of_message(&self, index: MessageIndex) -> Option<Arrow> {
+        let VisibleRun { run, horizon, .. } = self.shown;
+        let flight = &self.tape.messages[index];
+        let course = Course::of(self.tape, index, horizon.step);
+        let ended = match (flight.arrived.and_then(|step| run.event(step)), course.arrives()) {
+            (Some(event), _) => Ended::by(event),
+            // The message arrived, but its arrival event was evicted.
+            (None, Some(at)) if at < horizon.time => {
+                Ended { end: End::Arrived, at: (at, 1.0), arrived: None }
+            }
+            (None, _) => {
+                let lost = flight.stop(horizon.step).map_or(flight.sent, |(_, step)| step);
+                course.stop(horizon.time, || self.walls.meets(flight.id.link, lost))
+            }
         };
-        if course.arrives() != Some(event.time) {
-            return None;
-        }
-        self.arrow(id, kind, &course, &Ended::by(event))
-    }
-
-    /// The arrow of a message sent at this step, unless it arrives in the window or ends before it.
-    fn without_arrival(&self, step: Step, row: &Sent) -> Option<Arrow> {
-        // In a wide window, nearly all messages take this early return.
-        if row.fate == Fate::Deliver
-            && self.is_drawn_or_over(Some(row.deliver_at))
-            && self.messages.is_left_alone(row.id)
-        {
-            return None;
-        }
-        let VisibleRun { horizon, .. } = self.shown;
-        let course = self.messages.course(step, row, horizon.step)?;
-        let due = course.arrives();
-        if self.is_drawn_or_over(due) {
-            return None;
-        }
-        let ended =
-            match due.filter(|at| *at <= horizon.time).map(|at| (at, self.messages.arrival(row.id, at))) {
-                Some((_, Some(event))) if event.time <= self.scale.window.to => return None,
-                Some((_, Some(event))) => Ended::by(event),
-                // The message arrived, but its arrival event was evicted.
-                Some((at, None)) if at < horizon.time => {
-                    Ended { end: End::Arrived, at: (at, 1.0), arrived: None }
-                }
-                _ => course.stop(horizon.time, || self.messages.meets(row.id, step)),
-            };
-        let shows = ended.at.0 >= self.scale.window.from;
-        self.arrow(row.id, row.kind, &course, &ended).filter(|_| shows)
-    }
-
-    /// Returns whether a message arriving at this time is drawn from its arrival event, or ended before the window.
-    fn is_drawn_or_over(&self, arrives: Option<SimTime>) -> bool {
-        let by_arrival = |at| !self.holes && at <= self.scale.window.to && at < self.shown.horizon.time;
-        arrives.is_some_and(|at| at < self.scale.window.from || by_arrival(at))
+        self.arrow(flight.id, flight.kind, &course, &ended).filter(|_| ended.at.0 >= self.scale.window.from)
     }
 
     /// An arrow along a course; `None` if both of its lanes are hidden.

@@ -6,6 +6,8 @@ use netsplit_sim::id::{MessageId, Step};
 use netsplit_sim::journey::{Ending, Journey};
 use netsplit_sim::time::SimTime;
 
+use crate::tape::{Flight, MessageIndex, Tape};
+
 /// How a message ended, as of the diagram's horizon.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum End {
@@ -73,8 +75,23 @@ impl Ended {
 }
 
 impl Course {
+    /// That of a message of a tape, with the changes to it up to a step.
+    pub(super) fn of(tape: &Tape, index: MessageIndex, by: Step) -> Self {
+        let Flight { id, kind, due, first_fate, .. } = tape.messages[index];
+        let sent = tape.journey(index).sent;
+        // A duplicate that an intervention makes begins where its original is.
+        let original = (sent.step != tape.messages[index].sent).then_some(MessageId { copy: 0, ..id });
+        let original = original.and_then(|id| tape.journeys.position(id));
+        let along = original.map_or(0.0, |original| Self::of(tape, original, sent.step).along(sent.time));
+        let mut course = Self::begin(sent, along, &Sent { id, kind, deliver_at: due, fate: first_fate });
+        tape.interferences(index)
+            .filter(|(at, _)| at.step <= by)
+            .for_each(|(at, row)| course.change(*at, row));
+        course
+    }
+
     /// A course that starts at the fraction `along` of the link, with the fate decided at that time.
-    pub(super) fn begin(sent: Moment, along: f64, row: &Sent) -> Self {
+    fn begin(sent: Moment, along: f64, row: &Sent) -> Self {
         let journey = Journey::begin(sent, row);
         Self { sent, began: (sent.time, along), bends: Vec::new(), changed: false, journey }
     }
@@ -89,7 +106,7 @@ impl Course {
     }
 
     /// Applies an intervention's change to the message.
-    pub(super) fn change(&mut self, at: Moment, row: &Sent) {
+    fn change(&mut self, at: Moment, row: &Sent) {
         self.bends.push((at.time, self.along(at.time)));
         self.journey.change(at, row);
         self.changed |= !matches!(self.journey.ending, Ending::Lost(..));
@@ -101,7 +118,7 @@ impl Course {
     }
 
     /// The fraction of the link covered at a time after the last change.
-    pub(super) fn along(&self, at: SimTime) -> f64 {
+    fn along(&self, at: SimTime) -> f64 {
         let (since, along) = self.latest();
         if matches!(self.journey.ending, Ending::Held(_)) {
             return along;

@@ -7,7 +7,7 @@
 //! | choosing the window, and mapping time to position | [`paging`], [`scale`] |
 //! | lanes, roles along them, client operations | [`lanes`] |
 //! | durations of walls, crashes and pauses | [`bands`] |
-//! | messages | [`arrows`], [`course`], `messages`; merged by `bundle` |
+//! | messages | [`arrows`] and [`course`], from the [tape](crate::tape) that `excerpt` records; merged by `bundle` |
 //! | events other than arrivals | [`dots`] |
 //! | drawing on a canvas or into an image | [`draw`] |
 //! | hit testing, and descriptions of elements | [`hit`], [`words`] |
@@ -21,9 +21,9 @@ mod bundle;
 pub mod course;
 pub mod dots;
 pub mod draw;
+mod excerpt;
 pub mod hit;
 pub mod lanes;
-mod messages;
 pub mod paging;
 pub mod scale;
 pub mod words;

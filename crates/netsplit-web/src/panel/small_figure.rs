@@ -9,6 +9,7 @@ use netsplit_view::figure::frame::{after_tap, with_switches_set};
 use netsplit_view::figure::{Figure, Moving, why};
 use netsplit_view::format;
 use netsplit_view::sequence::ReplayError;
+use netsplit_view::sequence::anomalies::inconsistent_answers;
 use serde_json::{Value, json};
 use wasm_bindgen::JsValue;
 use web_sys::Event;
@@ -59,7 +60,7 @@ fn serve(event: Event) {
     let text = field("text").as_string().unwrap_or_default();
     let width = field("width").as_f64().unwrap_or_default();
     let answer = match field("type").as_string().as_deref() {
-        Some("tap") => after_tap(&text, width),
+        Some("tap") => after_tap(&text, width, &inconsistent_answers),
         Some("why") => why::explain(&text, width),
         _ => open(&text),
     };

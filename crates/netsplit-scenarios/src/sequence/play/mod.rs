@@ -53,6 +53,7 @@ use crate::document::limits;
 use crate::open::open_read;
 use past::Past;
 use tally::Tally;
+pub(super) use wording::joined;
 
 /// Why a line does not hold.
 pub(super) struct Failure(LineStatus, String);

@@ -1,5 +1,8 @@
 //! What came of a line.
 
+use std::collections::BTreeMap;
+
+use netsplit_sim::collections::inserted;
 use netsplit_sim::describe::{LogKind, Weight, shown_key};
 use netsplit_sim::history::{Operation, Value};
 use netsplit_sim::id::{NodeId, Step};
@@ -192,7 +195,7 @@ impl Player<'_> {
             }
             match groups.iter_mut().find(|(contents, _)| *contents == now) {
                 Some((_, servers)) => servers.extend([id]),
-                None => groups.push((now, [id].into())),
+                None => groups.push((now, inserted([id]))),
             }
         }
         for (contents, servers) in groups {
@@ -235,7 +238,7 @@ impl Player<'_> {
         {
             return;
         }
-        let held = self.run.replicas().remove(&write.key).unwrap_or_default();
+        let held = self.holders_of(write.key);
         let held = Vec::from_iter(held.values().flatten().map(|value| Operation::write(write.key, *value)));
         if let Some(kept) = held.first().filter(|_| !held.contains(write) && !write.is_delete()) {
             self.sum_up(say!(
@@ -246,9 +249,14 @@ impl Player<'_> {
         }
     }
 
+    /// What each replica has under a key. Taking it out of the map would link the code that rebalances a B-tree.
+    fn holders_of(&self, key: u32) -> BTreeMap<NodeId, Vec<i64>> {
+        self.run.replicas().get_mut(&key).map(std::mem::take).unwrap_or_default()
+    }
+
     /// Says which replicas have what a write stores.
     pub(super) fn tell_replicas(&mut self, write: &Operation) {
-        let held = self.run.replicas().remove(&write.key).unwrap_or_default();
+        let held = self.holders_of(write.key);
         let has_it = |values: &[i64]| {
             values.iter().any(|value| write.is_delete() || write.value == Value::Number(*value))
         };

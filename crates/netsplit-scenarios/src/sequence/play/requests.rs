@@ -120,13 +120,8 @@ impl Player<'_> {
         }
         if is_entry && operation.is_read() {
             self.say(say!("The read is entry {index} of the log.", index = last + 1));
-        } else if !is_entry && self.open_request(client).is_some() && self.lacks_own_commit(server) {
-            self.say(say!(
-                "{name} has not committed an entry of its own {epoch, select, ballot {ballot} term \
-                 {term} other {{epoch}}} yet.",
-                name = self.name(server),
-                epoch = facts.epoch
-            ));
+        } else if !is_entry && self.open_request(client).is_some() && self.leads(server) {
+            stepping::lack_of_own_commit(&*self.run, server).into_iter().for_each(|reason| self.say(reason));
         } else if is_entry {
             self.tell_entry(server, last + 1);
         }
@@ -140,12 +135,6 @@ impl Player<'_> {
         }
         let open = self.operations_from(leader, self.settled(leader) + 1).into_iter();
         open.filter(|entry| !entry.1.is_read() && self.past.is_committed(*entry)).collect()
-    }
-
-    fn lacks_own_commit(&self, server: NodeId) -> bool {
-        let epoch = self.epoch(server);
-        self.leads(server)
-            && !self.entries_from(server, 1).iter().any(|entry| entry.settled && entry.epoch == epoch)
     }
 
     fn request_at_follower(

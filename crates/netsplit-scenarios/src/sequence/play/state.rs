@@ -114,9 +114,9 @@ impl Player<'_> {
         } else {
             self.run.replicas()
         };
-        let own = replicas.into_iter().filter_map(|(key, mut held)| Some((key, held.remove(&server)?)));
+        let own = replicas.iter().filter_map(|(key, held)| Some((*key, held.get(&server)?)));
         Ok(own
-            .flat_map(|(key, values)| values.into_iter().map(move |value| Operation::write(key, value)))
+            .flat_map(|(key, values)| values.iter().map(move |value| Operation::write(key, *value)))
             .collect())
     }
 

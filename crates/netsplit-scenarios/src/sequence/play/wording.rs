@@ -11,7 +11,7 @@ use super::claims::returned;
 use crate::sequence::line::Nodes;
 
 /// `A, B and C`.
-pub(super) fn joined(parts: impl Iterator<Item = String>, if_none: &str) -> String {
+pub(in crate::sequence) fn joined(parts: impl Iterator<Item = String>, if_none: &str) -> String {
     match &Vec::from_iter(parts)[..] {
         [] => if_none.to_owned(),
         [only] => only.clone(),

@@ -9,6 +9,7 @@ use netsplit_sim::describe::{LogCell, LogKind, LogPanel, NodeView, Panel, Tone, 
 use netsplit_sim::history::{Operation, Value};
 use netsplit_sim::id::{MessageId, NodeId};
 use netsplit_sim::run::{Run, Status};
+use netsplit_sim::time::SimTime;
 
 use super::node_picture::{self, CellPicture, RolePicture};
 
@@ -242,13 +243,19 @@ pub(crate) fn is_typed(run: &dyn Run, cell: &LogCell, facts: &ServerFacts) -> bo
 
 fn is_committed_in_sequence(run: &dyn Run, cell: &LogCell, facts: &ServerFacts) -> bool {
     let operation = facts.operations.iter().find(|(index, _)| *index == cell.index).map(|(_, it)| *it);
-    has_committed(run, cell.index, cell.epoch, operation)
+    has_committed(run, cell.index, cell.epoch, operation, run.now())
 }
 
 /// A sequence calls an entry committed once any server has counted it so, and its pictures show the same.
-pub(crate) fn has_committed(run: &dyn Run, index: u64, epoch: u64, operation: Option<Operation>) -> bool {
+pub(crate) fn has_committed(
+    run: &dyn Run,
+    index: u64,
+    epoch: u64,
+    operation: Option<Operation>,
+    by: SimTime,
+) -> bool {
     let Some(sequence) = &run.extension().sequence else { return false };
-    let mut commits = sequence.commits.iter().flatten().filter(|it| it.index == index && it.at <= run.now());
+    let mut commits = sequence.commits.iter().flatten().filter(|it| it.index == index && it.at <= by);
     // A slot can have the same value under several ballots.
     commits.any(|it| it.operation == operation && (it.epoch == epoch || kind(run) == LogKind::Slots))
 }

@@ -8,7 +8,7 @@ use netsplit_view::explanation::{Explanation, Sentence, WhatIf};
 use netsplit_view::format;
 use netsplit_view::svg::path_data::num;
 use netsplit_words::say;
-use yew::prelude::{Html, Properties, component, html, use_memo, use_node_ref};
+use yew::prelude::{Callback, Html, Properties, component, html, use_memo, use_node_ref};
 
 use crate::browser::size::use_size;
 use crate::state::model::CompareWith;
@@ -104,13 +104,18 @@ pub(super) fn sentences(app: &AppHandle, explanation: &Explanation) -> Html {
 
 /// What the replays have shown. The line about the run without a cause opens that run beside this one.
 fn afterword(app: &AppHandle, explanation: &Explanation) -> Html {
-    let what_if = explanation.what_if.as_ref().map(|WhatIf { text, record }| {
+    let what_if = explanation.what_if.as_ref().map(|WhatIf { text, record, at, .. }| {
         let compare = || Msg::Compare(CompareWith::Without(record.clone()));
         if app.read(|model| model.locked(&compare()).is_some()) {
             return html! { <p class="what-if">{ text }</p> };
         }
+        let (app, record, at) = (app.clone(), record.clone(), *at);
+        let open = Callback::from(move |_| {
+            app.send(Msg::Compare(CompareWith::Without(record.clone())));
+            app.send(Msg::Seek(at));
+        });
         html! {
-            <button type="button" class="what-if" onclick={app.sends(compare())}>
+            <button type="button" class="what-if" onclick={open}>
                 { text }{ " " }<span>{ say!("Compare") }</span>
             </button>
         }

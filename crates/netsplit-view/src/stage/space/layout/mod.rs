@@ -9,6 +9,7 @@ use std::rc::Rc;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_sim::conditions::regions::Regions;
 use netsplit_sim::id::{Link, NodeId, Topology};
+use netsplit_sim::intervention::Intervention;
 
 use super::regions;
 use crate::geometry::Point;
@@ -117,7 +118,9 @@ impl Layout {
 
     /// The initial layout for a record, by region if it has any.
     pub fn of(record: &RunRecord) -> Self {
-        let homes: Vec<_> = record.scenario.clients.iter().map(|client| client.home).collect();
+        let clients = record.scenario.topology().clients().zip(&record.scenario.clients);
+        let homes =
+            Vec::from_iter(clients.map(|(id, client)| client.home.or_else(|| beside_wall(record, id))));
         let mut layout = Self::new(record.scenario.topology(), &homes);
         let topology = layout.topology;
         layout.loaded = record.scenario.extension.load.iter().map(|users| users.client).collect();
@@ -322,6 +325,16 @@ fn rings(servers: u16) -> u16 {
 /// The size of a ring relative to the outermost.
 fn ring(number: u16) -> f64 {
     1.0 - 0.22 * f64::from(number)
+}
+
+/// A client of a sequence that has not sent a request yet stands by a server on its side of the first wall.
+fn beside_wall(record: &RunRecord, client: NodeId) -> Option<NodeId> {
+    record.scenario.extension.sequence.as_ref()?;
+    let cuts = record.script.iter().find_map(|entry| match &entry.what {
+        Intervention::SetWall(_, cuts) if cuts.iter().any(|link| link.from == client) => Some(cuts),
+        _ => None,
+    })?;
+    record.scenario.topology().servers().find(|server| !cuts.contains(&Link::new(client, *server)))
 }
 
 #[cfg(test)]
