@@ -10,6 +10,7 @@ mod outsider;
 mod released;
 mod runs;
 mod search;
+mod sentences;
 mod sequences;
 mod teaching;
 mod theory;
