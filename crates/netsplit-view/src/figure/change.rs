@@ -16,6 +16,7 @@ use super::state::{Card, Ending, Entry, State, Tile};
 use super::{Outcome, Setback};
 use crate::diagram::servers::is_script;
 use crate::format;
+use crate::stage::held_values::ValueColours;
 
 /// How things stood before a line.
 pub(super) struct Before {
@@ -73,7 +74,7 @@ impl Change<'_> {
     }
 
     fn value(&self, row: &OpRow) -> String {
-        Tile::of_request(self.run, row).map(|tile| tile.label).unwrap_or_default()
+        Tile::of_request(self.run, row, &ValueColours::default()).map(|tile| tile.label).unwrap_or_default()
     }
 
     pub(super) fn violation(&self) -> Option<Outcome> {
@@ -192,13 +193,14 @@ impl Change<'_> {
         let is_sibling = |other: &&Operation| other.key == write.operation.key && **other != write.operation;
         let holders = self.now.cards.iter().filter(|card| card.writes.contains(&write.operation));
         let other = holders.flat_map(|card| &card.writes).find(is_sibling)?;
-        let value = Tile::of_operation(self.run, other).label;
+        let value = Tile::of_operation(self.run, other, &ValueColours::default()).label;
         Some(say!("{value} stays too, because a write replaces only what its client has seen.", value))
     }
 
     /// Where a write has got to.
     fn copies(&self, write: &OpRow) -> Option<String> {
-        let tile = Tile::of_request(self.run, write).filter(|_| !write.operation.is_delete())?;
+        let tile = Tile::of_request(self.run, write, &ValueColours::default())
+            .filter(|_| !write.operation.is_delete())?;
         let entry = |card: &Card| card.log.iter().rfind(|it| it.operation == Some(write.operation)).cloned();
         let (servers, count) = self.those(&|_, _, card| card.has(&write.operation))?;
         let is_open = self.now.cards.iter().filter_map(entry).any(|entry| entry.tile.is_open);

@@ -11,6 +11,7 @@ use super::pace::Pace;
 use super::state::State;
 use super::tokens::Token;
 use crate::sequence::selection::{self, Recorded};
+use crate::stage::held_values::ValueColours;
 use crate::tape::recorder::Recorder;
 use crate::tape::{Hindrance, MessageIndex};
 
@@ -51,6 +52,7 @@ impl Shot {
     pub(super) fn add_flights(
         &mut self,
         recorder: &Recorder,
+        colours: &ValueColours,
         line: &LineResult,
         messages: &mut Vec<Recorded>,
     ) {
@@ -77,12 +79,16 @@ impl Shot {
         let late = Vec::from_iter(deliveries.filter(|index| *index < first));
         let drawn =
             late.into_iter().rev().chain((first..messages.len()).filter(|index| messages[*index].is_drawn));
-        self.flights.extend(drawn.filter_map(|index| flight(recorder, index)));
+        self.flights.extend(drawn.filter_map(|index| flight(recorder, colours, index)));
     }
 }
 
 /// A message that is withheld, or that a server sends to itself, is not drawn.
-fn flight(recorder: &Recorder, index: MessageIndex) -> Option<(Flight, [SimTime; 2])> {
+fn flight(
+    recorder: &Recorder,
+    colours: &ValueColours,
+    index: MessageIndex,
+) -> Option<(Flight, [SimTime; 2])> {
     let (run, tape) = (&*recorder.run, &recorder.tape);
     let (message, journey) = (&tape.messages[index], tape.journey(index));
     let hindrance = message.hindrance(run.step());
@@ -96,8 +102,10 @@ fn flight(recorder: &Recorder, index: MessageIndex) -> Option<(Flight, [SimTime;
     let ended = heard.and_then(|step| {
         run.history().iter().rfind(|row| row.returned.as_ref().is_some_and(|it| it.0.step == step))
     });
-    let token = ended
-        .map_or_else(|| Token::of(run, message, &recorder.contents[index]), |row| Token::of_answer(run, row));
+    let token = ended.map_or_else(
+        || Token::of(run, message, &recorder.contents[index], colours),
+        |row| Token::of_answer(run, row, colours),
+    );
     let is_cut = hindrance == Some(Hindrance::Wall);
     Some((Flight { link: message.id.link, token, period: [0; 2], is_cut }, [start, journey.arrives]))
 }

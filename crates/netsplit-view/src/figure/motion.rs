@@ -13,9 +13,6 @@ use super::tokens::{route, up_to_wall};
 use crate::picture::markup::{Markup, Tag};
 use crate::svg::path_data;
 
-/// A shape that comes back is written again if more than this many have gone since.
-const REMEMBERED: usize = 200;
-
 /// The shapes that are shown from a time on, in milliseconds.
 pub(super) type Keyframe = (u32, Vec<(Layer, Markup)>);
 
@@ -43,23 +40,22 @@ impl Clock {
         let seen = Vec::from_iter((0..keyframes.len()).filter(is_seen).map(|place| &keyframes[place]));
         // Each shape, with the ranges of those states in which it is shown.
         let mut shapes: Vec<(&(Layer, Markup), Vec<Range<usize>>)> = Vec::new();
-        // The positions of the shapes that may still come back, the most recently shown last.
-        let mut recent: Vec<usize> = Vec::new();
+        // Their positions, sorted by shape.
+        let mut sorted: Vec<usize> = Vec::new();
         for (place, (_, own)) in seen.iter().enumerate() {
             for shape in own {
-                let known =
-                    recent.iter().rposition(|known| shapes[*known].0 == shape).map(|it| recent.remove(it));
-                let known = known.unwrap_or_else(|| {
-                    shapes.push((shape, Vec::new()));
-                    shapes.len() - 1
-                });
-                recent.push(known);
+                let rank =
+                    sorted.binary_search_by_key(&shape, |known| shapes[*known].0).unwrap_or_else(|rank| {
+                        sorted.insert(rank, shapes.len());
+                        shapes.push((shape, Vec::new()));
+                        rank
+                    });
+                let known = sorted[rank];
                 match shapes[known].1.last_mut() {
                     Some(last) if last.end >= place => last.end = place + 1,
                     _ => shapes[known].1.push(place..place + 1),
                 }
             }
-            recent.drain(..recent.len().saturating_sub(own.len() + REMEMBERED));
         }
         let times = Vec::from_iter(seen.iter().map(|(time, _)| *time));
         for layer in LAYERS {

@@ -42,6 +42,8 @@ struct Player<'a> {
     draft: &'a Draft,
     check: Check<'a>,
     recorder: Recorder,
+    /// Those at the cursor. Working them out takes the whole history, so that is done once for each line.
+    colours: ValueColours,
     /// In the order of the tape.
     messages: Vec<Recorded>,
     /// Its cards have only the ends of their logs.
@@ -62,6 +64,7 @@ impl Replay {
                 draft,
                 check,
                 recorder: Recorder::new(run),
+                colours: ValueColours::default(),
                 messages: Vec::new(),
                 state: State::default(),
                 shown: Step(0),
@@ -112,7 +115,7 @@ impl Player<'_> {
             let shot = if is_moving { Some(self.film_line(line, &is_news)?) } else { None };
             if !is_moving {
                 self.pass_over(step, line)?;
-                self.state.mark_losses(&*self.recorder.run, &is_news);
+                self.state.mark_losses(&*self.recorder.run, &self.colours, &is_news);
             }
             if step <= scene_steps && has_offers {
                 self.state.forget_successes(draft.counts_answers());
@@ -143,10 +146,9 @@ impl Player<'_> {
     /// The state for a sentence, which may be about more entries than a card has room for.
     fn with_longer_logs(&self) -> State {
         let (run, mut state) = (self.run(), self.state.clone());
-        let colours = LazyCell::new(|| ValueColours::of_run(run));
         for (server, card) in run.topology().servers().zip(&mut state.cards) {
             if card.log.first().is_some_and(|entry| entry.index > 1) {
-                *card = Card::of(run, &ServerState::of(run, server, Window::END), &colours);
+                *card = Card::of(run, &ServerState::of(run, server, Window::END), &self.colours);
                 card.follow_commits(run, run.now());
             }
         }
@@ -157,7 +159,7 @@ impl Player<'_> {
     fn pass_over(&mut self, step: usize, line: &LineResult) -> Result<(), ReplayError> {
         if (step + 1..=self.draft.steps().len()).any(|later| self.draft.delivers(later)) {
             self.recorder.record(line.period[1])?;
-            Shot::default().add_flights(&self.recorder, line, &mut self.messages);
+            Shot::default().add_flights(&self.recorder, &self.colours, line, &mut self.messages);
         } else {
             self.recorder.skip(line.period[1])?;
             self.messages.clear();
@@ -168,8 +170,9 @@ impl Player<'_> {
     /// Brings the state up to the cursor.
     fn catch_up(&mut self) -> Result<(), ReplayError> {
         let run = &*self.recorder.run;
-        let colours = ValueColours::of_run(run);
-        self.state.cards = self.recorder.servers.iter().map(|state| Card::of(run, state, &colours)).collect();
+        self.colours = ValueColours::of_run(run);
+        self.state.cards =
+            self.recorder.servers.iter().map(|state| Card::of(run, state, &self.colours)).collect();
         self.state.cards.iter_mut().for_each(|card| card.follow_commits(run, run.now()));
         self.state.follow_walls(run);
         self.follow_requests(self.run().step())?;
@@ -179,13 +182,13 @@ impl Player<'_> {
 
     fn film_line(&mut self, line: &LineResult, is_news: &dyn Fn(Row) -> bool) -> Result<Shot, ReplayError> {
         let steps = self.recorder.record(line.period[1])?;
-        let colours = ValueColours::of_run(self.run());
+        self.colours = ValueColours::of_run(self.run());
         let mut shot = Shot::default();
         let mut filmed = self.state.clone();
         for (step, changes) in steps {
             let (run, event) = (&*self.recorder.run, self.recorder.tape.event(step));
             for (server, state) in &changes {
-                self.state.cards[usize::from(server.index())] = Card::of(run, state, &colours);
+                self.state.cards[usize::from(server.index())] = Card::of(run, state, &self.colours);
             }
             self.state.cards.iter_mut().for_each(|card| card.follow_commits(run, event.time));
             let is_intervention = matches!(event.kind, Some(EventKind::Intervene { .. }));
@@ -200,10 +203,10 @@ impl Player<'_> {
                 shot.states.push((step, event.time, filmed.clone()));
             }
         }
-        shot.add_flights(&self.recorder, line, &mut self.messages);
+        shot.add_flights(&self.recorder, &self.colours, line, &mut self.messages);
         // While its request is seen to fly, a client need not say that it waits.
         self.show_waiting();
-        self.state.mark_losses(&*self.recorder.run, is_news);
+        self.state.mark_losses(&*self.recorder.run, &self.colours, is_news);
         if self.state != filmed {
             let end = self.run().moment(self.run().step());
             shot.states.push((end.step, end.time, self.state.clone()));
@@ -233,7 +236,7 @@ impl Player<'_> {
             self.state.answered.retain(|other| *has_brackets && !other.is_read && row.operation.is_read());
             self.state.results.retain(|other| other.client != row.client);
             if has_ended {
-                let mut result = ClientResult::of(run, row);
+                let mut result = ClientResult::of(run, row, &self.colours);
                 if result.ending == Ending::Read && self.inconsistent()?.contains(&number) {
                     result.ending = Ending::Inconsistent;
                 }
@@ -266,7 +269,7 @@ impl Player<'_> {
         let run = &*self.recorder.run;
         for (_, row) in Self::requests(run).filter(|(_, row)| row.returned_by(run.step()).is_none()) {
             if self.state.results.iter().all(|result| result.client != row.client) {
-                self.state.results.push(ClientResult::of(run, row));
+                self.state.results.push(ClientResult::of(run, row, &self.colours));
             }
         }
     }

@@ -17,7 +17,7 @@ use crate::svg::path_data::{self, num};
 const WALL_WIDTH: f64 = 11.0;
 
 /// What is drawn above what, from the bottom.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Layer {
     Lines,
     Walls,

@@ -140,19 +140,25 @@ impl State {
     }
 
     /// Marks the clients whose writes are gone. A later request of the client hides that, unless the loss `is_news`.
-    pub(super) fn mark_losses(&mut self, run: &dyn Run, is_news: &dyn Fn(Row) -> bool) {
+    pub(super) fn mark_losses(
+        &mut self,
+        run: &dyn Run,
+        colours: &ValueColours,
+        is_news: &dyn Fn(Row) -> bool,
+    ) {
         let latest = |client: NodeId| run.history().iter().rposition(|row| row.client == client);
         // A write may have come back.
         for result in self.results.iter_mut().filter(|result| result.ending == Ending::Lost) {
             if let Some(row) = latest(result.client) {
-                *result = ClientResult::of(run, &run.history()[row]);
+                *result = ClientResult::of(run, &run.history()[row], colours);
             }
         }
         for (row, _) in Writes::of(run).gone() {
             let write = &run.history()[row];
             if is_news(row) || latest(write.client) == Some(row) {
                 self.results.retain(|other| other.client != write.client);
-                self.results.push(ClientResult { ending: Ending::Lost, ..ClientResult::of(run, write) });
+                self.results
+                    .push(ClientResult { ending: Ending::Lost, ..ClientResult::of(run, write, colours) });
             }
         }
     }
@@ -205,20 +211,12 @@ impl Tile {
         Self { label, ..Self::default() }
     }
 
-    pub(super) fn of_value(run: &dyn Run, label: String, value: Value) -> Self {
-        Self::coloured(label, value, &ValueColours::of_run(run))
-    }
-
-    fn coloured(label: String, value: Value, colours: &ValueColours) -> Self {
+    pub(super) fn coloured(label: String, value: Value, colours: &ValueColours) -> Self {
         let Value::Number(number) = value else { return Self::plain(label) };
         Self { label, colour: colours.of(number), is_open: false }
     }
 
-    pub(super) fn of_operation(run: &dyn Run, operation: &Operation) -> Self {
-        Self::of_entry(run, operation, &ValueColours::of_run(run))
-    }
-
-    fn of_entry(run: &dyn Run, operation: &Operation, colours: &ValueColours) -> Self {
+    pub(super) fn of_operation(run: &dyn Run, operation: &Operation, colours: &ValueColours) -> Self {
         let label = if has_one_key(run) && !operation.is_read() && !operation.is_delete() {
             shown_value(operation.value)
         } else {
@@ -228,13 +226,11 @@ impl Tile {
     }
 
     /// What a read has returned, or what a write stores.
-    pub(super) fn of_request(run: &dyn Run, row: &OpRow) -> Option<Self> {
+    pub(super) fn of_request(run: &dyn Run, row: &OpRow, colours: &ValueColours) -> Option<Self> {
         match row.returned_by(run.step()).map(|(_, outcome)| outcome) {
-            _ if !row.operation.is_read() => Some(Self::of_operation(run, &row.operation)),
-            Some(Outcome::Ok(value)) => Some(Self::of_value(run, answers::answer(run, row), value)),
-            Some(Outcome::Many(all)) => {
-                Some(Self::of_values(answers::answer(run, row), &all, &ValueColours::of_run(run)))
-            }
+            _ if !row.operation.is_read() => Some(Self::of_operation(run, &row.operation, colours)),
+            Some(Outcome::Ok(value)) => Some(Self::coloured(answers::answer(run, row), value, colours)),
+            Some(Outcome::Many(all)) => Some(Self::of_values(answers::answer(run, row), &all, colours)),
             None | Some(Outcome::Fail | Outcome::Info) => None,
         }
     }
@@ -258,12 +254,12 @@ impl Tile {
 }
 
 impl ClientResult {
-    pub(super) fn of(run: &dyn Run, row: &OpRow) -> Self {
+    pub(super) fn of(run: &dyn Run, row: &OpRow, colours: &ValueColours) -> Self {
         let ending = Ending::of(run, row);
         // “Stale nothing” would be a riddle.
         let is_plain =
             ending == Ending::Stale && matches!(row.returned, Some((_, Outcome::Ok(Value::Absent))));
-        Self { client: row.client, tile: Tile::of_request(run, row).filter(|_| !is_plain), ending }
+        Self { client: row.client, tile: Tile::of_request(run, row, colours).filter(|_| !is_plain), ending }
     }
 }
 
@@ -352,7 +348,7 @@ impl Entry {
                 colour: Some(cell.epoch as usize % super::paint::VALUE_COLOURS.len()),
                 ..Tile::plain(cell.epoch.to_string())
             },
-            Some(operation) => Tile::of_entry(run, &operation, colours),
+            Some(operation) => Tile::of_operation(run, &operation, colours),
             None if facts.entries.contains(&(cell.index, EntryKind::NoOp)) => {
                 Tile::plain(say!("no-op").to_owned())
             }

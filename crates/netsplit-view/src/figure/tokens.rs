@@ -15,6 +15,7 @@ use crate::diagram::servers::is_script;
 use crate::diagram::wording;
 use crate::geometry::Point;
 use crate::picture::markup::{Markup, circle, path};
+use crate::stage::held_values::ValueColours;
 use crate::tape::Flight;
 use crate::tape::snapshots::Content;
 
@@ -34,32 +35,34 @@ pub(super) enum Token {
 }
 
 impl Token {
-    pub(super) fn of(run: &dyn Run, sent: &Flight, content: &Content) -> Self {
+    pub(super) fn of(run: &dyn Run, sent: &Flight, content: &Content, colours: &ValueColours) -> Self {
         let rows = if sent.from().is_client() { run.history() } else { &[] };
         let request = rows.iter().rfind(|row| row.client == sent.from() && row.invoked.step <= sent.sent);
         let facts = run.facts();
         let is_vote_request = facts.sequences().consensus.is_some_and(|it| it.vote_request == sent.kind);
         match (request.map(|row| row.operation), content.label.clone()) {
             (Some(read), _) if read.is_read() => Self::Words("?".to_owned()),
-            (Some(write), _) => Self::Value(Tile::of_operation(run, &write)),
+            (Some(write), _) => Self::Value(Tile::of_operation(run, &write, colours)),
             (_, MessageLabel::No) => Self::No,
             (_, MessageLabel::Yes | MessageLabel::Acknowledgement) => Self::Yes,
             (None, _) if is_script(run) => Self::Words(wording::label(run, sent, content)),
             _ if is_vote_request => Self::Words(say!("vote?").to_owned()),
-            (_, MessageLabel::Carries(label, Some(value))) => Self::Value(Tile::of_value(run, label, value)),
+            (_, MessageLabel::Carries(label, Some(value))) => {
+                Self::Value(Tile::coloured(label, value, colours))
+            }
             (_, MessageLabel::Carries(label, None) | MessageLabel::Content(label)) => Self::Words(label),
             (_, MessageLabel::Kind | MessageLabel::Background) => Self::Dot,
         }
     }
 
     /// That of the message with which a request has ended.
-    pub(super) fn of_answer(run: &dyn Run, row: &OpRow) -> Self {
+    pub(super) fn of_answer(run: &dyn Run, row: &OpRow, colours: &ValueColours) -> Self {
         match Ending::of(run, row) {
             Ending::Done | Ending::Lost => Self::Yes,
             Ending::Refused => Self::No,
             Ending::Waits | Ending::NoAnswer => Self::Words("?".to_owned()),
             Ending::Read | Ending::Stale | Ending::Older | Ending::Inconsistent => {
-                Tile::of_request(run, row).map_or(Self::Dot, Self::Value)
+                Tile::of_request(run, row, colours).map_or(Self::Dot, Self::Value)
             }
         }
     }

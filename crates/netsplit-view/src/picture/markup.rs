@@ -117,7 +117,7 @@ pub enum Anchor {
 }
 
 /// SVG markup under construction.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Markup(String);
 
 impl Markup {
