@@ -88,7 +88,7 @@ fn a_wall_after_the_commit_stops_the_answer() {
     expect![[r#"
         c1 writes C.
         C is committed, and n2 answers. The wall stops the answer on its way from n2 to c1. The wall goes up only while the answer is on its way.
-        The wall stops the request on its way from c1 to n3.
+        c1 tries again. The wall stops the request on its way from c1 to n3.
         c1 gives up after 0.20 s.
         Without the wall, c1's request succeeds.
     "#]].assert_eq(&in_raft_lab(&[(615, Fault::WallAround(&[N2, NodeId::server(2), BOB]))], 950));
@@ -135,7 +135,7 @@ fn an_outage_that_lasts_is_explained_by_its_latest_request() {
         c1 writes Y.
         n1 is not the leader and cannot tell c1 which server is.
         The wall stops the request on its way from c1 to n2 and n3.
-        c1 gives up after 0.20 s.
+        c1 can reach only n1 and n5 (2 of 5: cannot elect or commit). c1 gives up after 0.20 s.
         Without the wall, c1's request succeeds.
     "#]]
     .assert_eq(&in_raft_lab(
@@ -145,12 +145,50 @@ fn an_outage_that_lasts_is_explained_by_its_latest_request() {
 }
 
 #[test]
+fn a_client_behind_a_wall_is_told_what_its_side_can_do() {
+    let usual = [N2, NodeId::server(2), BOB];
+    let all = [
+        (900, &[N2, BOB][..], 1_459),
+        (830, &[N5, ALICE], 1_496),
+        (1_290, &usual, 1_623),
+        (660, &[BOB], 973),
+    ]
+    .map(|(at, side, asked)| in_raft_lab(&[(at, Fault::WallAround(side))], asked));
+    expect![[r#"
+        c2 writes H.
+        The wall stops the request on its way from c2 to n4.
+        n1 becomes leader.
+        The wall stops the request on its way from c2 to n1 and n5.
+        c2 can reach only n2 (1 of 5: cannot elect or commit). c2 gives up after 0.20 s.
+        Without the wall, c2's request succeeds.
+
+        c1 writes J.
+        The wall stops the request on its way from c1 to n4.
+        n5 is not the leader and cannot tell c1 which server is.
+        The wall stops the request on its way from c1 to n1.
+        c1 can reach only n5 (1 of 5: cannot elect or commit). c1 gives up after 0.20 s.
+        Without the wall, c1's request succeeds.
+
+        c1 writes L.
+        The wall stops the request on its way from c1 to n2 and n3.
+        c1 can reach n1, n4 and n5, which have no leader. c1 gives up after 0.20 s.
+        Without the wall, c1's request succeeds.
+
+        c2 writes D.
+        The wall stops the request on its way from c2 to n2, n3 and n4.
+        c2 can reach no server. c2 gives up after 0.20 s.
+        Without the wall, c2's request succeeds.
+    "#]]
+    .assert_eq(&all.join("\n"));
+}
+
+#[test]
 fn of_two_walls_each_has_its_name() {
     let walls = [(600, Fault::WallAround(&[N4, N5])), (620, Fault::WallAround(&[NodeId::server(0)]))];
     expect![[r#"
         c1 writes E.
         n3 is not the leader and redirects c1 to n2.
-        The wall around n1 stops “entries” on its way from n2 to n1. The wall around n4 and n5 stops “heartbeat” on its way from n2 to n4 and n5. n2 can reach only n3 (2 of 5: cannot elect or commit).
+        The wall around n1 stops “entries” on its way from n2 to n1. The wall around n4 and n5 stops “heartbeat” on its way from n2 to n4 and n5. n2 can reach only n3 (2 of 5: cannot elect or commit). n2 has E in its log, but has not committed it.
         c1 gives up after 0.20 s.
         Without the wall around n1, c1's request succeeds.
     "#]].assert_eq(&in_raft_lab(&walls, 1_000));

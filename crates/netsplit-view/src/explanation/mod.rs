@@ -6,6 +6,7 @@
 //! | a sentence, and what is drawn for it | `scene` |
 //! | the way to a decision, with all the answers that it has counted | `proof` |
 //! | messages that did not arrive, and faults | `obstacles`, with `walls` for their names |
+//! | whom a client or a server can reach | `sides` |
 //! | who has held a written value | `copies` |
 //! | the scenes of each subject | `requests` with `setbacks`, `discards`, `anomalies`, `properties` |
 //! | why no leader was there, and who has lied | `elections`, `lies` |
@@ -37,6 +38,7 @@ mod requests;
 mod scene;
 mod scripts;
 mod setbacks;
+mod sides;
 mod sources;
 mod states;
 mod subjects;

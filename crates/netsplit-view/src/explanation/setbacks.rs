@@ -7,9 +7,9 @@ use netsplit_scenarios::edit::code;
 use netsplit_scenarios::stepping::lack_of_own_commit;
 use netsplit_sim::event::EventKind;
 use netsplit_sim::history::{OpRow, Outcome};
-use netsplit_sim::id::{Link, NodeId, Step};
+use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::intervention::Intervention;
-use netsplit_sim::run::{Run, Status, Stopped};
+use netsplit_sim::run::{Status, Stopped};
 use netsplit_words::say;
 
 use super::case::{Case, listed};
@@ -45,16 +45,28 @@ impl Case {
         // A leader that has a majority is not held up by the messages that it loses.
         let reason = self.lack_of_own_commit(row, taken).await?;
         obstacle = reason.or(obstacle);
-        let lost = self.lost_attempts(row);
-        let others =
-            if lost.is_some() && taken.is_none() { self.other_servers(row, end).await? } else { Vec::new() };
+        let lost = self.lost_attempts_in_turn(row, taken);
+        let others = if !lost.is_empty() && taken.is_none() {
+            self.other_servers(row, end).await?
+        } else {
+            Vec::new()
+        };
         let discarded = copies.first().filter(|first| first.destroyed.is_some());
         if discarded.is_some() {
             self.tell_copies(&self.value(row), copies, &mut asking, &mut obstacle);
+        } else if let Some((first, scene)) = copies.first().zip(obstacle.as_mut())
+            && self.run.status_at(first.server, end).0 == Status::Up
+            && scene.missing.iter().any(|it| self.tape.messages[*it].from() == first.server)
+        {
+            scene.say(say!(
+                "{server} has {value} in its log, but has not committed it.",
+                server = first.server,
+                value = self.value(row)
+            ));
         }
         let lost_reply = reply.and_then(|reply| self.lost_reply(row, reply));
         let mut scenes =
-            Vec::from_iter([obstacle, lost, lost_reply, self.slow_disks(row)].into_iter().flatten());
+            Vec::from_iter(obstacle.into_iter().chain(lost).chain(lost_reply).chain(self.slow_disks(row)));
         if scenes.is_empty() {
             scenes.extend(self.reason_to_wait(row, taken).await?);
         }
@@ -64,6 +76,7 @@ impl Case {
             && let Some(server) = self.tape.event(last.at).node
         {
             last.sentences.extend(self.reach_of(server, last.at).await?);
+            self.go(end).await?;
         }
         scenes.append(&mut redirects);
         // What has only made a request slow need not be what has made it fail.
@@ -82,7 +95,11 @@ impl Case {
             self.failure = None;
         }
         let election = self.late_election(row).filter(|_| discarded.is_none());
-        let has_missed_leader = election.is_some() && taken.is_none() && row.returned_by(self.end).is_some();
+        let new_leader = election.as_ref().and_then(|scene| self.tape.event(scene.at).node);
+        let has_missed_leader = new_leader
+            .is_some_and(|leader| self.within_reach(client, end).contains(&leader))
+            && taken.is_none()
+            && row.returned_by(self.end).is_some();
         scenes.extend(election);
         scenes.insert(0, asking);
         let mut ending = Scene::at(end);
@@ -123,7 +140,7 @@ impl Case {
         Ok(Outline { title, scenes, is_partial, ..Outline::default() })
     }
 
-    fn attempts(&self, row: &OpRow) -> Vec<Attempt> {
+    pub(super) fn attempts(&self, row: &OpRow) -> Vec<Attempt> {
         self.tape.attempts(&*self.run, row, self.end_of(row))
     }
 
@@ -181,6 +198,30 @@ impl Case {
         let requests = self.attempts(row).into_iter().map(|attempt| attempt.request);
         let lost = Vec::from_iter(requests.filter(|index| self.tape.messages[*index].is_blocked_by(end)));
         self.missing(&lost, row.invoked.step..=end, None)
+    }
+
+    /// The same in up to two scenes, so that a redirect or an election between the attempts keeps its place.
+    fn lost_attempts_in_turn(&self, row: &OpRow, taken: Option<Attempt>) -> Vec<Scene> {
+        let (end, attempts) = (self.end_of(row), self.attempts(row));
+        let flight = |index: &MessageIndex| &self.tape.messages[*index];
+        let lost =
+            Vec::from_iter(attempts.iter().map(|it| it.request).filter(|it| flight(it).is_blocked_by(end)));
+        let Some(first) = lost.first().map(|it| flight(it).sent) else { return Vec::new() };
+        let news = attempts.iter().filter_map(|it| it.handled).chain(self.late_election(row).map(|it| it.at));
+        let turn = news.filter(|step| *step > first).min().unwrap_or(end);
+        let is_early = |index: &MessageIndex| {
+            lost.iter().map(flight).any(|other| other.to() == flight(index).to() && other.sent <= turn)
+        };
+        let (early, late): (Vec<_>, Vec<_>) = lost.iter().copied().partition(is_early);
+        let mut scenes = Vec::from_iter(
+            [early, late].iter().filter_map(|part| self.missing(part, row.invoked.step..=end, None)),
+        );
+        if let Some(scene) =
+            scenes.first_mut().filter(|_| taken.is_some_and(|it| flight(&it.request).sent < first))
+        {
+            scene.sentences.insert(0, say!("{client} tries again.", client = row.client));
+        }
+        scenes
     }
 
     /// What the servers that have not taken a request have told its client.
@@ -283,54 +324,6 @@ impl Case {
         Some(Scene { sentences, steps: [elected].into(), ..Scene::at(elected) })
     }
 
-    fn lack_of_leader(&self, step: Step) -> Option<String> {
-        let leads =
-            |it| self.leads_since(it, step).is_some() && self.run.status_at(it, step).0 != Status::Crashed;
-        let is_missing =
-            self.run.facts().sequences().consensus.is_some() && !self.run.topology().servers().any(leads);
-        is_missing.then(|| say!("No server leads at this time.").to_owned())
-    }
-
-    /// What the running servers can do after a step, for a request that has only tried those that are not running.
-    async fn other_servers(&mut self, row: &OpRow, step: Step) -> Result<Vec<String>, Stopped> {
-        self.go(step).await?;
-        let running_at = |run: &dyn Run, step| {
-            BTreeSet::from_iter(
-                run.topology().servers().filter(|id| run.status_at(*id, step).0 == Status::Up),
-            )
-        };
-        let running = running_at(&*self.run, step);
-        let is_part = (1..self.run.topology().servers.into()).contains(&running.len());
-        if !is_part || !self.run.walls().is_empty() || code::is_script(&*self.run) {
-            return Ok(Vec::new());
-        }
-        let (count, servers) = (running.len(), listed(running.iter().copied()));
-        let has_asked = self.attempts(row).iter().any(|it| running.contains(&it.server));
-        let enough = match self.run.state_facts().side(&running).able {
-            true if has_asked => return Ok(Vec::new()),
-            true => say!(
-                "{servers} {count, plural, one {is} other {are}} enough to go on, but {client} does not turn to {count, plural, one {it} other {them}}.",
-                servers,
-                count,
-                client = row.client
-            ),
-            false => say!(
-                "Only {servers} {count, plural, one {is} other {are}} left, which is too few to go on.",
-                servers,
-                count
-            ),
-        };
-        self.go(self.end).await?;
-        let mut later =
-            self.run.history().iter().filter(|it| it.client != row.client && it.invoked > row.invoked);
-        let served = later.find(|it| self.has_succeeded(it));
-        let served = served.filter(|it| running_at(&*self.run, self.end_of(it)) == running);
-        Ok([enough]
-            .into_iter()
-            .chain(served.map(|it| say!("{client} is still served.", client = it.client)))
-            .collect())
-    }
-
     /// What has kept a server from serving a request by a step: the messages that it has lost, and whom it can reach.
     pub(super) async fn obstacle(
         &mut self,
@@ -344,7 +337,8 @@ impl Case {
         let stopped = self.outages(&BTreeSet::from([worker]), row.invoked.step..=end).pop();
         let reach = if stopped.is_none() { self.reach_of(worker, end).await? } else { None };
         // A leader sends a new entry only once the one before it is acknowledged.
-        if lost.is_empty() && reach.is_some() {
+        let is_indirect = lost.is_empty() && reach.is_some();
+        if is_indirect {
             lost = self.last_losses(worker, end);
         }
         let first = lost.iter().map(|it| self.tape.messages[*it].sent).fold(row.invoked.step, Step::min);
@@ -369,6 +363,12 @@ impl Case {
             None if scene.missing.is_empty() && !self.harmless.is_empty() => {}
             None => {
                 scene.sentences.extend(reach);
+                if is_indirect && self.is_leaderless() && !scene.missing.is_empty() {
+                    scene.say(say!(
+                        "{server} takes a server that does not answer to be down.",
+                        server = worker
+                    ));
+                }
                 // A server that gives up says for itself how many answers it has.
                 let is_waiting = !scene.missing.is_empty() && end == self.end_of(row);
                 scene.sentences.extend(self.last_count(row, worker, end).filter(|_| is_waiting));
@@ -461,37 +461,5 @@ impl Case {
             lost.partition(|index| self.tape.messages[*index].from() == server);
         missed.sort_unstable();
         if sent.is_empty() { Vec::from_iter(missed.pop()) } else { sent }
-    }
-
-    /// Whom a server can reach after a step, unless that is everybody, and what they can do together.
-    async fn reach_of(&mut self, server: NodeId, step: Step) -> Result<Option<String>, Stopped> {
-        self.go(step).await?;
-        let run = &*self.run;
-        let is_apart = |other| run.is_cut(Link::new(server, other)) || run.is_cut(Link::new(other, server));
-        let reached =
-            run.topology().servers().filter(|other| run.status(*other) == Status::Up && !is_apart(*other));
-        let mut side = BTreeSet::from_iter(reached);
-        if side.len() == usize::from(run.topology().servers) {
-            return Ok(None);
-        }
-        let facts = run.state_facts().side(&side);
-        // What a side of a leaderless store can do depends on the key and the request.
-        let ability = if self.is_leaderless() { String::new() } else { format!(" ({})", facts.text()) };
-        side.remove(&server);
-        let others = || run.topology().servers().filter(|it| *it != server && run.status(*it) == Status::Up);
-        let is_open = |link| !run.is_cut(link);
-        Ok(match side.len() {
-            0 if others().any(|other| is_open(Link::new(server, other))) => {
-                Some(say!("{server} can send, but gets no reply.", server))
-            }
-            0 => Some(say!("{server} can reach no other server{ability}.", server, ability)),
-            _ if facts.able => None,
-            _ => Some(say!(
-                "{server} can reach only {others}{ability}.",
-                server,
-                others = listed(side),
-                ability
-            )),
-        })
     }
 }
