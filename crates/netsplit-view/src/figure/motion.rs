@@ -13,8 +13,9 @@ use super::tokens::{route, up_to_wall};
 use crate::picture::markup::{Markup, Tag};
 use crate::svg::path_data;
 
+type Shape = (Layer, Markup);
 /// The shapes that are shown from a time on, in milliseconds.
-pub(super) type Keyframe = (u32, Vec<(Layer, Markup)>);
+pub(super) type Keyframe = (u32, Vec<Shape>);
 
 /// How long all animations take, and whether they repeat.
 #[derive(Clone, Copy)]
@@ -39,7 +40,7 @@ impl Clock {
         };
         let seen = Vec::from_iter((0..keyframes.len()).filter(is_seen).map(|place| &keyframes[place]));
         // Each shape, with the ranges of those states in which it is shown.
-        let mut shapes: Vec<(&(Layer, Markup), Vec<Range<usize>>)> = Vec::new();
+        let mut shapes: Vec<(&Shape, Vec<Range<usize>>)> = Vec::new();
         // Their positions, sorted by shape.
         let mut sorted: Vec<usize> = Vec::new();
         for (place, (_, own)) in seen.iter().enumerate() {
