@@ -163,7 +163,7 @@ fn a_leader_is_replaced_and_its_entry_discarded() {
     .assert_eq(&told(RAFT, "Crash, Write, Restart, Write"));
     expect![[r#"
         Alice writes B.
-        The wall stops “entries” on its way from S1 to S2 and S3. S1 can reach no other server (1 of 3: cannot elect or commit).
+        The wall stops “entries” on its way from S1 to S2 and S3. S1 can reach no other server (1 of 3: cannot elect or commit). S1 has B in its log, but has not committed it.
         Alice gives up after 1.00 s.
         Without the wall, Alice's request succeeds.
     "#]]
