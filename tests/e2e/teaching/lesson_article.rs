@@ -28,7 +28,7 @@ async fn on_a_phone_a_figure_is_played_and_stays_when_the_reader_goes_on() {
         page.until("the stage is back", "all('.area-stage')[0].offsetHeight > 200").await;
         let is_at_top = "Math.abs(all('.lesson-beat')[0].getBoundingClientRect().top - all('#panel-lesson')[0].getBoundingClientRect().top) < 40";
         page.until("the new beat is in view", is_at_top).await;
-        assert_eq!(page.look("document.activeElement.className").await, "lesson-beat");
+        page.until("it has the focus", "document.activeElement.className === 'lesson-beat'").await;
         assert_eq!(page.look("all('.lesson-earlier netsplit-figure').length").await, 1);
         figure.until_it_says("Both servers have B.").await;
     })
